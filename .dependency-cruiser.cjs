@@ -48,34 +48,38 @@ const coreRules = Object.entries(CORE).map(([folder, allowed]) => ({
 	}
 }));
 
-// The layers of src/app, lowest first (src/app/README.md). A folder only imports from layers below its own.
+// The folders of src/app, lowest first (src/app/README.md). Each only imports from those before it.
 const APP = [
-	['ui/icons', 'ui/loading', 'ui/dom', 'page/routing', 'work/storage', 'ui/styles'],
-	['ui/widgets', 'ui/pictures', 'simulation/worker', 'work/progress', 'panes/xterm'],
-	['simulation/worker-client', 'course/catalog', 'page/settings'],
-	['simulation/session', 'course/remote-lessons', 'course/cheat-sheet', 'course/errors'],
-	['work/saving', 'work/links', 'course/autoplay', 'panes/file-import'],
-	['page/state'],
-	['cluster/diagrams', 'panes/browser', 'course/search', 'tools/sandbox', 'api', 'cluster/faults', 'panes/editor'],
-	['cluster/film'],
-	['cluster/explanation'],
-	['cluster/pictures'],
-	['tools/drill', 'course/figure', 'course/watch'],
-	['cluster/time', 'panes/terminal'],
-	['course/lesson'],
-	['class', 'cluster/views', 'page/offline', 'essay'],
-	['work/share', 'course/contents', 'errors'],
-	['page/frame'],
-	['embed', 'tools/connect', 'cluster/gallery']
+	'routing',
+	'storage',
+	'ui',
+	'xterm',
+	'settings',
+	'catalog',
+	'simulation',
+	'work',
+	'state',
+	'api',
+	'cluster',
+	'editor',
+	'tools',
+	'panes',
+	'course',
+	'class',
+	'essay',
+	'errors',
+	'page',
+	'embed',
+	'connect'
 ];
-const appRules = APP.flatMap((folders, layer) =>
-	folders.map((folder) => ({
-		name: `app/${folder} imports only from the layers below it`,
-		severity: 'error',
-		from: { path: `^src/app/${folder}/` },
-		to: { path: '^src/app/', pathNot: `^src/app/(${[folder, ...APP.slice(0, layer).flat()].join('|')})/` }
-	}))
-);
+const appRules = APP.map((folder, index) => ({
+	name: `app/${folder} imports only from the folders below it`,
+	severity: 'error',
+	from: { path: `^src/app/${folder}/` },
+	to: { path: '^src/app/', pathNot: `^src/app/(${APP.slice(0, index + 1).join('|')})/` }
+}));
+// These folders of src/app only group subfolders, which can't form cycles either.
+const GROUPS = ['ui', 'simulation', 'work', 'cluster', 'tools', 'panes', 'course', 'page'];
 
 // Maps each top-level folder of src to the other folders that it may import.
 const TOP = {
@@ -108,17 +112,13 @@ module.exports = {
 			name: 'everything in app but main.ts is in a layer',
 			severity: 'error',
 			from: {},
-			to: { path: '^src/app/', pathNot: ['^src/app/main\\.ts$', `^src/app/(${APP.flat().join('|')})/`] }
+			to: { path: '^src/app/', pathNot: ['^src/app/main\\.ts$', `^src/app/(${APP.join('|')})/`] }
 		},
 		// Import cycles are allowed within a folder (an interpreter needs them), but not between folders.
 		{
 			name: 'no cycles between folders',
 			severity: 'error',
-			from: {
-				path: `^src/(core/[^/]+|${APP.flat()
-					.map((folder) => `app/${folder}`)
-					.join('|')}|[^/]+)/`
-			},
+			from: { path: `^src/(core/[^/]+|app/(?:${GROUPS.join('|')})/[^/]+|app/[^/]+|[^/]+)/` },
 			to: { circular: true, via: { pathNot: '^src/$1/' }, viaOnly: { dependencyTypesNot: ['type-only'] } }
 		},
 		{

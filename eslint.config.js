@@ -103,7 +103,7 @@ export default tseslint.config(
 		// `/x+$/` is `/(?<!x)x+$/`, which only tries each run of `x` once. Otherwise, anchor it or limit its repetitions.
 		files: ['src/**/*.{ts,svelte}'],
 		// These only search short texts: our own messages, and the start of a line.
-		ignores: ['src/app/errors/Message.svelte', 'src/app/panes/xterm/pasted-prompt.ts'],
+		ignores: ['src/app/errors/Message.svelte', 'src/app/xterm/pasted-prompt.ts'],
 		plugins: { regexp },
 		rules: { 'regexp/no-super-linear-backtracking': 'error', 'regexp/no-super-linear-move': 'error' }
 	},

@@ -7,12 +7,12 @@ import { reportLoadFailures } from './page/offline/load-failures.ts';
 import { exposePageApi } from './api/page-api.ts';
 import { replaceSkeleton } from './page/frame/skeleton.ts';
 import { SANDBOX_START, VIEWS } from './page/frame/lazy.ts';
-import { TERMINAL } from './panes/xterm/lazy.ts';
-import { isProjector } from './page/routing/projector-address.ts';
-import { parseRoute } from './page/routing/route.ts';
-import { AppState } from './page/state/app-state.svelte.ts';
+import { TERMINAL } from './xterm/lazy.ts';
+import { isProjector } from './routing/projector-address.ts';
+import { parseRoute } from './routing/route.ts';
+import { AppState } from './state/app-state.svelte.ts';
 import { ignoreCancelled } from './simulation/worker-client/cancellation.ts';
-import { loadTerminalFont } from './panes/xterm/font.ts';
+import { loadTerminalFont } from './xterm/font.ts';
 
 const isEmbedded = document.documentElement.hasAttribute('data-embed');
 // Set if the site is a SCORM package. The learning platform then identifies the learner and receives their progress.
@@ -30,7 +30,7 @@ if (first?.page === 'start') SANDBOX_START.request().catch(() => {});
 if (document.documentElement.dataset['embed'] === 'figure') void import('./embed/figure/start.ts');
 else if (isEmbedded) void import('./embed/start.ts');
 else if (document.documentElement.hasAttribute('data-essay')) void import('./essay/start.ts');
-else if (document.documentElement.hasAttribute('data-connect')) void import('./tools/connect/start.ts');
+else if (document.documentElement.hasAttribute('data-connect')) void import('./connect/start.ts');
 else if (isProjector) void import('./page/frame/start-projector.ts');
 else if (scormConfig === undefined) startDeferred();
 else {

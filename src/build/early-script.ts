@@ -3,7 +3,7 @@ import type { Plugin } from 'vite';
 import { bundleScript } from './bundle-script.ts';
 import { cspHash, inlineScriptOf } from './script-policy.ts';
 
-const SCRIPT = 'app/panes/xterm/early/early-script.ts';
+const SCRIPT = 'app/xterm/early/early-script.ts';
 const WORKER_START = /<script type="module" async[^>]*><\/script>/g;
 const STYLE = /<link rel="stylesheet"[^>]*>/g;
 

@@ -11,7 +11,7 @@ type Target = string | string[] | false;
 /** Modules that an embedded lab loads as soon as it starts. */
 const STARTUP_MODULES = [
 	'app/main.ts',
-	'app/panes/xterm/live-screens.ts',
+	'app/xterm/live-screens.ts',
 	'app/simulation/worker-client/spare.ts',
 	'app/embed/start.ts',
 	'app/cluster/views/cluster-views.ts',

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
-import type { CourseEntry, SiteIndex } from '../app/course/catalog/site-index.ts';
+import type { CourseEntry, SiteIndex } from '../app/catalog/site-index.ts';
 import type { Chapter, Course } from '../core/lesson/course/course.ts';
 import { termIn } from '../core/lesson/course/glossary.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { expectedAnswers } from '../app/course/catalog/expected-answers.ts';
+import { expectedAnswers } from '../app/catalog/expected-answers.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { SOURCE_LANGUAGE, byLanguage, inLanguage, type Language } from '../core/locale/languages.ts';
 import { cheatSheet } from './cheat-sheet/cheat-sheet.ts';

@@ -1,9 +1,9 @@
 import { tiePunctuation } from '../common/tie-punctuation.ts';
 import { hexagon } from '../app/ui/icons/hexagon.ts';
 import { ICONS } from '../app/ui/icons/icons.ts';
-import { closingOf } from '../app/course/catalog/closing.ts';
+import { closingOf } from '../app/catalog/closing.ts';
 import type { FigureBlock } from '../app/course/figure/still.ts';
-import { blockerOf, visibleBlocks, visibleGoals } from '../app/course/catalog/visible-blocks.ts';
+import { blockerOf, visibleBlocks, visibleGoals } from '../app/catalog/visible-blocks.ts';
 import { PANE_NAMES } from '../app/simulation/session/pane-names.ts';
 import type { Course } from '../core/lesson/course/course.ts';
 import { shortPath } from '../core/lesson/files/file-names.ts';

@@ -1,4 +1,4 @@
-import type { SiteIndex } from '../app/course/catalog/site-index.ts';
+import type { SiteIndex } from '../app/catalog/site-index.ts';
 
 /** Matches the element that holds a page's lesson index, and captures its JSON. */
 export const INDEX = /<script type="application\/json" id="site-index">([^]*?)<\/script>/;

@@ -1,6 +1,6 @@
 import { essayPageName } from './essay/page-name.ts';
-import type { SearchIndex } from '../app/course/catalog/search-index.ts';
-import { linesOf, plainText } from '../app/course/catalog/search-text.ts';
+import type { SearchIndex } from '../app/catalog/search-index.ts';
+import { linesOf, plainText } from '../app/catalog/search-text.ts';
 import type { Glossary } from '../core/lesson/course/glossary.ts';
 import { termIn } from '../core/lesson/course/glossary.ts';
 import type { Lesson, Step } from '../core/lesson/lesson-types.ts';

@@ -1,4 +1,4 @@
-import type { CourseEntry } from '../app/course/catalog/site-index.ts';
+import type { CourseEntry } from '../app/catalog/site-index.ts';
 import { indexIn } from './page-index.ts';
 
 /** Returns the step IDs of each lesson in a site's files. The IDs are the same in all languages. */

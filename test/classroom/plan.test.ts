@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { courseOf } from '../../src/app/work/progress/learner.ts';
+import { courseOf } from '../../src/app/storage/progress/learner.ts';
 import { detectTruncation } from '../../src/classroom/truncated-link.ts';
 import { readPlan, writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
 import { readSuspendData, writeSuspendData } from '../../src/app/class/scorm/suspend-data.ts';
-import { withDeck } from '../../src/app/page/settings/deck.ts';
+import { withDeck } from '../../src/app/settings/deck.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
 import { triesOf } from '../../src/app/simulation/session/tries.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';

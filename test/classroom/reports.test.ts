@@ -5,7 +5,7 @@ import { rowsOf } from '../../src/classroom/table/rows.ts';
 import { findBottleneck, standingOf } from '../../src/classroom/table/standing.ts';
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { writeCode } from '../../src/classroom/progress/code.ts';
-import { ProgressStore } from '../../src/app/work/progress/progress-store.svelte.ts';
+import { ProgressStore } from '../../src/app/storage/progress/progress-store.svelte.ts';
 import { answerKey, type Progress } from '../../src/classroom/progress/progress.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 

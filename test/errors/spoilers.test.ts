@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { seenDebriefs } from '../../src/app/course/search/debriefs.ts';
 import { Search } from '../../src/app/course/search/search.ts';
-import type { AppState } from '../../src/app/page/state/app-state.svelte.ts';
+import type { AppState } from '../../src/app/state/app-state.svelte.ts';
 import { mayOfferErrors } from '../../src/app/panes/terminal/notes/may-offer-errors.ts';
-import { PageStorage } from '../../src/app/work/storage/storage.ts';
-import { WorldStore } from '../../src/app/work/storage/world-store.ts';
+import { PageStorage } from '../../src/app/storage/storage.ts';
+import { WorldStore } from '../../src/app/storage/world-store.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
-import { Guided } from '../app/page/state/guided.ts';
-import { TestBox } from '../app/work/storage/box.ts';
+import { Guided } from '../app/state/guided.ts';
+import { TestBox } from '../app/storage/box.ts';
 import { COURSE, courseLesson } from '../lessons/course.ts';
 
 const LESSON = `---

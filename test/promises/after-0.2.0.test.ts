@@ -7,11 +7,11 @@ import { readLink } from '../../src/app/work/links/link.ts';
 import { detectTruncation } from '../../src/classroom/truncated-link.ts';
 import { readPlan } from '../../src/classroom/class-plan.ts';
 import { readRecordingFile, type BranchedRecording } from '../../src/app/simulation/session/branched-recording.ts';
-import { PageStorage } from '../../src/app/work/storage/storage.ts';
+import { PageStorage } from '../../src/app/storage/storage.ts';
 import { loadSavedRecording } from '../../src/classroom/progress/unpack.ts';
-import { WorldStore } from '../../src/app/work/storage/world-store.ts';
+import { WorldStore } from '../../src/app/storage/world-store.ts';
 import { replay } from '../../src/cli/create-world.ts';
-import { TestBox } from '../app/work/storage/box.ts';
+import { TestBox } from '../app/storage/box.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { summaryOf } from './fixtures.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { load as loadYaml } from 'js-yaml';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { CheatSheet, SheetStep } from '../../src/app/course/catalog/cheat-sheet.ts';
+import type { CheatSheet, SheetStep } from '../../src/app/catalog/cheat-sheet.ts';
 import { dockerCommand } from '../../src/core/lesson/snapshot/programs.ts';
 import { commandsOf, solutionOf, type Lesson, type Step } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../src/core/locale/languages.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lessonsOfPlan, type ReadyPlan } from '../../src/app/course/catalog/ready-plan.ts';
+import { lessonsOfPlan, type ReadyPlan } from '../../src/app/catalog/ready-plan.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 import type { LessonFile } from '../../src/site/find-lessons.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { CourseEntry } from '../../src/app/course/catalog/site-index.ts';
+import type { CourseEntry } from '../../src/app/catalog/site-index.ts';
 import { lessonFiles, withIndex } from '../../src/site/lesson-files.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 import { swarmlab } from '../cli/swarmlab.ts';

@@ -1,6 +1,6 @@
 import { tick } from 'svelte';
 import { RECORDINGS } from '../work/saving/lazy.ts';
-import type { AppState } from '../page/state/app-state.svelte.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 import { reportActivity } from '../ui/dom/user-activity.ts';
 import { AddressTranslator } from './address-translator.ts';

@@ -1,7 +1,7 @@
 <!-- @component Shows the teacher's page, a request for help, or the join page if the URL contains a class link. -->
 <script lang="ts">
-	import { useSettings } from '../page/settings/settings.svelte.ts';
-	import { askToPersist } from '../work/storage/persist.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import { askToPersist } from '../storage/persist.ts';
 	import ClassPage from './teacher/ClassPage.svelte';
 	import { HELP_PREFIX } from './help/help-route.ts';
 	import { OPEN_REQUEST } from './lazy.ts';

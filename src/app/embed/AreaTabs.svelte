@@ -1,7 +1,7 @@
 <!-- @component Tabs that switch between terminal and diagram when the frame is too low to show both. -->
 <script lang="ts">
 	import type { Part } from './layout.ts';
-	import { useSettings } from '../page/settings/settings.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 
 	interface Props {
 		parts: readonly Part[];

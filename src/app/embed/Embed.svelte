@@ -17,8 +17,8 @@
 	import { shortcuts } from '../page/frame/shortcuts.ts';
 	import Stopped from '../page/frame/Stopped.svelte';
 	import StorageNotice from '../page/frame/StorageNotice.svelte';
-	import { AUTOPLAY } from '../course/autoplay/lazy.ts';
-	import { provideApp } from '../page/state/app-state.svelte.ts';
+	import { AUTOPLAY } from '../simulation/autoplay/lazy.ts';
+	import { provideApp } from '../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../panes/terminal/lazy.ts';
 	import TerminalPane from '../panes/terminal/TerminalPane.svelte';
 	import WithSession from '../simulation/session/WithSession.svelte';
@@ -31,7 +31,7 @@
 	import AreaTabs from './AreaTabs.svelte';
 	import Panel from './post/Panel.svelte';
 	import TextColumn from './TextColumn.svelte';
-	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
+	import { EMBED_TEXTS } from '../settings/embed-texts.ts';
 
 	let { app, isSeen }: { app: EmbedState; isSeen: () => boolean } = $props();
 	// svelte-ignore state_referenced_locally

@@ -7,7 +7,7 @@
 	import ResetButton from './ResetButton.svelte';
 	import ShareButton from './ShareButton.svelte';
 	import Steps from './Steps.svelte';
-	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
+	import { EMBED_TEXTS } from '../settings/embed-texts.ts';
 
 	let { app, children }: { app: EmbedState; children: Snippet } = $props();
 	let t = $derived(EMBED_TEXTS[app.settings.language]);

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
 	import Icon from '../ui/icons/Icon.svelte';
-	import { useApp } from '../page/state/app-state.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import Dialog from '../ui/widgets/Dialog.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
+	import { EMBED_TEXTS } from '../settings/embed-texts.ts';
 
 	let { label, question }: { label?: string; question?: string } = $props();
 	const app = useApp() as EmbedState;

@@ -5,11 +5,11 @@
 	import { formatClock } from '../ui/widgets/clock.ts';
 	import { copyText } from '../ui/dom/copy-text.ts';
 	import Icon from '../ui/icons/Icon.svelte';
-	import { useApp } from '../page/state/app-state.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import { LINK_BUILDER } from '../work/links/lazy.ts';
 	import { SHARE_TEXTS } from '../work/links/texts.ts';
-	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
+	import { EMBED_TEXTS } from '../settings/embed-texts.ts';
 
 	const app = useApp() as EmbedState;
 	const { settings, notices } = app;

@@ -3,7 +3,7 @@
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
 	import StepCell from '../course/lesson/navigation/StepCell.svelte';
 	import type { Session } from '../simulation/session/session.svelte.ts';
-	import { useApp } from '../page/state/app-state.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
 
 	let { lesson, session }: { lesson: Lesson; session: Session } = $props();

@@ -1,17 +1,17 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 import type { PostMemory } from '../../post/post-types.ts';
-import { findStep } from '../course/catalog/find-step.ts';
+import { findStep } from '../catalog/find-step.ts';
 import { VIEWS } from '../page/frame/lazy.ts';
-import { Settings } from '../page/settings/settings.svelte.ts';
-import type { Layout } from '../page/settings/layout.ts';
-import { watchedStep, writeRoute } from '../page/routing/route.ts';
+import { Settings } from '../settings/settings.svelte.ts';
+import type { Layout } from '../settings/layout.ts';
+import { watchedStep, writeRoute } from '../routing/route.ts';
 import { sandboxRecording } from '../tools/sandbox/start-shape.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 import { createLiveSource } from '../simulation/worker-client/live.ts';
-import { AppState } from '../page/state/app-state.svelte.ts';
-import type { DiagramSetting } from '../page/state/diagram-choice.svelte.ts';
-import { saveRecording } from '../page/state/recording-files.ts';
+import { AppState } from '../state/app-state.svelte.ts';
+import type { DiagramSetting } from '../state/diagram-choice.svelte.ts';
+import { saveRecording } from '../state/recording-files.ts';
 import { TerminalTap } from './blocks/terminal-tap.ts';
 import { MIN_STACKED_HEIGHT } from './layout.ts';
 import { machineNamed } from './machine-names.ts';
@@ -21,7 +21,7 @@ import type { Peers } from './peers.svelte.ts';
 import type { HostRequests } from './post/host-requests.ts';
 import type { News } from './protocol.ts';
 import { sharedSource } from './shared-source.ts';
-import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
+import { EMBED_TEXTS } from '../settings/embed-texts.ts';
 
 /**
  * Settings that only allow the phone layout on touch devices. A frame can be phone-sized on a desktop, where on-screen

@@ -3,7 +3,7 @@
  * app also works in a sandboxed frame with an opaque origin.
  */
 import { preferredLanguage } from '../../core/locale/languages.ts';
-import { remoteLessonHash, isRemoteLesson } from '../page/routing/remote-lesson.ts';
+import { remoteLessonHash, isRemoteLesson } from '../routing/remote-lesson.ts';
 import { frameUrl } from './frame-url.ts';
 import { prepareStill } from './figure/first-paint.ts';
 import { shareWorker } from './share-worker.ts';

@@ -1,4 +1,4 @@
-import { parseRemoteLessonHash } from '../page/routing/remote-lesson.ts';
+import { parseRemoteLessonHash } from '../routing/remote-lesson.ts';
 import { readCluster } from './cluster.ts';
 
 const VIEWS = ['both', 'diagram', 'terminal', 'lesson'] as const;

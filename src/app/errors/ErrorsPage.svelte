@@ -2,8 +2,8 @@
 <script lang="ts">
 	import { ERROR_TOPICS } from '../../core/lesson/errors/entry.ts';
 	import type { Language } from '../../core/locale/languages.ts';
-	import { errorsPage, EXAMPLE_LINK } from '../course/errors/addresses.ts';
-	import type { ErrorData } from '../course/errors/lazy.ts';
+	import { errorsPage, EXAMPLE_LINK } from '../catalog/errors/addresses.ts';
+	import type { ErrorData } from '../catalog/errors/lazy.ts';
 	import Coded from '../ui/widgets/Coded.svelte';
 	import StaticHeader from '../ui/widgets/StaticHeader.svelte';
 	import BeforeAfter from './BeforeAfter.svelte';

@@ -4,12 +4,12 @@
 -->
 <script lang="ts">
 	import type { Block, LessonCommand } from '../../core/lesson/lesson-types.ts';
-	import { runsOf } from '../course/catalog/step-run.ts';
-	import { errorsPage } from '../course/errors/addresses.ts';
-	import { ERRORS } from '../course/errors/lazy.ts';
+	import { runsOf } from '../catalog/step-run.ts';
+	import { errorsPage } from '../catalog/errors/addresses.ts';
+	import { ERRORS } from '../catalog/errors/lazy.ts';
 	import Command from '../course/lesson/commands/Command.svelte';
 	import { FILE_CARDS } from '../course/lesson/lazy.ts';
-	import { useSettings } from '../page/settings/settings.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import type { Session } from '../simulation/session/session.svelte.ts';
 	import Explanation from './Explanation.svelte';
 	import Message from './Message.svelte';

@@ -1,4 +1,4 @@
-import type { CheatSheet, SheetCommand, SheetStep, Topic } from '../../app/course/catalog/cheat-sheet.ts';
+import type { CheatSheet, SheetCommand, SheetStep, Topic } from '../../app/catalog/cheat-sheet.ts';
 import { atLeast } from '../../core/era/era.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { TOPICS } from './commands.ts';

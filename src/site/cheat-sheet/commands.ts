@@ -1,4 +1,4 @@
-import type { SheetCommand, SheetFlag, Topic } from '../../app/course/catalog/cheat-sheet.ts';
+import type { SheetCommand, SheetFlag, Topic } from '../../app/catalog/cheat-sheet.ts';
 import type { Command, Flag } from '../../core/docker/command.ts';
 import { treeOf } from '../../core/docker/commands/base-tree.ts';
 import { COMMAND_TREE } from '../../core/docker/commands/tree.ts';

@@ -1,4 +1,4 @@
-import type { SheetKey, SheetStep } from '../../app/course/catalog/cheat-sheet.ts';
+import type { SheetKey, SheetStep } from '../../app/catalog/cheat-sheet.ts';
 import { isIgnored } from '../../core/docker/compose/ignored.ts';
 import { ITEM, NAME, type UsedKey } from './stack-keys.ts';
 

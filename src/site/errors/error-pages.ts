@@ -1,5 +1,5 @@
-import { errorsFile, errorsPage } from '../../app/course/errors/addresses.ts';
-import type { ErrorData } from '../../app/course/errors/lazy.ts';
+import { errorsFile, errorsPage } from '../../app/catalog/errors/addresses.ts';
+import type { ErrorData } from '../../app/catalog/errors/lazy.ts';
 import ErrorsPage from '../../app/errors/ErrorsPage.svelte';
 import type { ErrorEntry } from '../../core/lesson/errors/entry.ts';
 import type * as Words from '../../languages/en/errors.ts';

@@ -1,6 +1,6 @@
 import { DIAGRAMS } from '../../app/cluster/diagrams/diagram-table.ts';
 import PreviewDiagram from '../../app/embed/PreviewDiagram.svelte';
-import { LAZY_CLUSTER_TEXTS } from '../../app/page/settings/texts.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../app/settings/texts.ts';
 import { Lazy } from '../../app/ui/loading/lazy.svelte.ts';
 import tokens from '../../app/ui/styles/tokens.css?raw';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';

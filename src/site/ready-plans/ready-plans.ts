@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { lessonsOfPlan, type PlanFigure, type PlanSlot, type ReadyPlan } from '../../app/course/catalog/ready-plan.ts';
+import { lessonsOfPlan, type PlanFigure, type PlanSlot, type ReadyPlan } from '../../app/catalog/ready-plan.ts';
 import type { Course } from '../../core/lesson/course/course.ts';
 import { figuresOf, type Figure, type Setting } from '../../core/lesson/figure/figure.ts';
 import { valueControls } from '../../core/lesson/figure/settings.ts';

@@ -8,8 +8,8 @@ import {
 	stillFile,
 	type StillForm,
 	type TourStill
-} from '../../app/course/contents/demo/still.ts';
-import { DEMO_TEXTS } from '../../app/course/contents/demo/texts.ts';
+} from '../../app/page/contents/demo/still.ts';
+import { DEMO_TEXTS } from '../../app/page/contents/demo/texts.ts';
 import { LANGUAGES, type Language } from '../../core/locale/languages.ts';
 import { onlyPicture, withoutComments } from './only-picture.ts';
 import { renderComponent, styleElement } from './render-component.ts';

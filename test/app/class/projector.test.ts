@@ -3,7 +3,7 @@ import { readAddress, writeAddress } from '../../../src/app/class/projector/addr
 import { partsOf, type Part } from '../../../src/app/class/projector/parts.ts';
 import { slidesOf } from '../../../src/app/class/projector/slides.ts';
 import { Slideshow } from '../../../src/app/class/projector/slideshow.svelte.ts';
-import type { PlanSlot, ReadyPlan } from '../../../src/app/course/catalog/ready-plan.ts';
+import type { PlanSlot, ReadyPlan } from '../../../src/app/catalog/ready-plan.ts';
 import type { ClassPlan } from '../../../src/classroom/class-plan.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 

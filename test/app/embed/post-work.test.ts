@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { PostWork } from '../../../src/app/embed/loader/post/post-work.ts';
 import { describeRun, noteOn, type Run } from '../../../src/app/embed/loader/post/progress.ts';
 import { readLab } from '../../../src/app/embed/post/saved-lab.ts';
-import { PageStorage } from '../../../src/app/work/storage/storage.ts';
+import { PageStorage } from '../../../src/app/storage/storage.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { postButtons } from '../../../src/languages/en/post-buttons.ts';
 import { findPosts } from '../../../src/post/html/find-posts.ts';

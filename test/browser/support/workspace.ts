@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright';
-import type { OptionalPanel } from '../../../src/app/page/state/workspace.svelte.ts';
+import type { OptionalPanel } from '../../../src/app/state/workspace.svelte.ts';
 import type { DiagramName } from '../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGE_INFO, type Language } from '../../../src/core/locale/languages.ts';
 import { page as en } from '../../../src/languages/en/page.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
-import type { SiteIndex } from '../../../src/app/course/catalog/site-index.ts';
+import type { SiteIndex } from '../../../src/app/catalog/site-index.ts';
 import type {} from '../../../src/app/api/window-swarmlab.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { matchesAction } from '../../../src/core/lesson/guide/learner-actions.ts';
 import type { Action } from '../../../src/core/lesson/lesson-types.ts';
 import { isTurnTaken } from '../../../src/core/lesson/turn/turn.ts';
-import { Guided } from '../../app/page/state/guided.ts';
+import { Guided } from '../../app/state/guided.ts';
 import type { Checker } from './checked-play.ts';
 
 const INTERRUPTED = 130;

@@ -7,7 +7,7 @@ import type { FileChange } from '../../../src/core/lesson/files/change.ts';
 import { solutionOf, type Action, type Block, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
 import { isTurnTaken } from '../../../src/core/lesson/turn/turn.ts';
 import { commandsIn } from '../../../src/site/cheat-sheet/commands.ts';
-import { Guided } from '../../app/page/state/guided.ts';
+import { Guided } from '../../app/state/guided.ts';
 import { SAMPLES } from '../../tiers.ts';
 import { chosen } from '../chosen.ts';
 import { COURSE, courseLesson } from '../course.ts';

@@ -3,9 +3,9 @@
 	until the teacher reveals them.
 -->
 <script lang="ts">
-	import { lessons as entries } from '../../course/catalog/site-index.ts';
+	import { lessons as entries } from '../../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { talliesOf } from '../../../classroom/table/answers.ts';
 	import type { Report } from '../../../classroom/uploads/report.ts';
 	import type { ClassLesson } from '../../../classroom/table/standing.ts';

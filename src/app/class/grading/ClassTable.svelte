@@ -4,7 +4,7 @@
 	import { isRejected, VERDICTS } from '../../../core/grading/marks.ts';
 	import { isQuestion } from '../../../core/grading/submission.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { timeText } from '../time-text.ts';
 	import MarkDialog from './MarkDialog.svelte';
 	import { labelOf } from '../../../classroom/table/rows.ts';

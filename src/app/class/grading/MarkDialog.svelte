@@ -7,7 +7,7 @@
 	import type { Attempt } from '../../../core/grading/attempt.ts';
 	import { LESSON_POINTS } from '../../../core/grading/marks.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
 	import { changeTexts, reasonTexts } from '../../../classroom/table/finding-text.ts';
 	import MarkEditor from './MarkEditor.svelte';

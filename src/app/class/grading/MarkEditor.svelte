@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { Assignment } from '../../../core/grading/assignment.ts';
 	import { VERDICTS, withVerdict } from '../../../core/grading/marks.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { isLiveProgress } from '../../../classroom/table/class-work.ts';
 	import { correct, merge, setRemoved, split, type Change } from '../../../classroom/table/decisions.ts';
 	import type { Report } from '../../../classroom/uploads/report.ts';

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { Assignment } from '../../../core/grading/assignment.ts';
 	import { isForAssignment } from '../../../core/grading/marks.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { setRemoved } from '../../../classroom/table/decisions.ts';
 	import { roster } from '../teacher/roster.svelte.ts';
 	import { isCounted, labelOf, type Row } from '../../../classroom/table/rows.ts';

@@ -1,5 +1,5 @@
 import type { OtherEditions } from '../../../core/grading/choose-edition.ts';
-import { COURSE_TITLES, loadData } from '../../course/catalog/site-index.ts';
+import { COURSE_TITLES, loadData } from '../../catalog/site-index.ts';
 
 /**
  * Loads the other editions (published versions) of a lesson. Editions aren't cached for offline use, because only

@@ -3,7 +3,7 @@ import { withLessonCluster, type Attempt } from '../../../core/grading/attempt.t
 import { chooseEdition } from '../../../core/grading/choose-edition.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { MarkTexts } from '../../../languages/en/class/marks.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import { loadEditions } from './editions.ts';
 
 /** Removes predictions that have no question text. Archived lesson editions don't store that text. */

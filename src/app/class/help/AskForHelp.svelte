@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { writeHelpFile } from '../../../classroom/help-file.ts';
 	import type { LiveTexts } from '../../../languages/en/class/live.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { showConfirmDialog } from '../../ui/widgets/confirm-dialog.ts';
 	import type { LiveLearner } from '../live/live-learner.svelte.ts';

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import type { LiveTexts } from '../../../languages/en/class/live.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { teaching } from '../live/live-teacher.svelte.ts';
 	import { project } from '../projector/project.ts';

@@ -1,8 +1,8 @@
 <!-- @component The page at a request for help. The learner's cluster replaces it, unless that can't be opened. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { isProjector } from '../../page/routing/projector-address.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { isProjector } from '../../routing/projector-address.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useTexts } from '../texts.ts';
 	import { openRequest, type OpenFailure } from './open-request.ts';

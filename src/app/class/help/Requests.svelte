@@ -1,6 +1,6 @@
 <!-- @component Lists the learners who have asked for help, beginning with the one who has waited longest. -->
 <script lang="ts">
-	import { writeRoute } from '../../page/routing/route.ts';
+	import { writeRoute } from '../../routing/route.ts';
 	import { hasFinished, type RoomLesson } from '../live/group-by-step.ts';
 	import { teaching } from '../live/live-teacher.svelte.ts';
 	import { useTexts } from '../texts.ts';

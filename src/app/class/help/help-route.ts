@@ -1,4 +1,4 @@
-import type { Route } from '../../page/routing/route.ts';
+import type { Route } from '../../routing/route.ts';
 
 export const HELP_PREFIX = 'help=';
 

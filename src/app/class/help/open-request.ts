@@ -2,9 +2,9 @@ import { readHelpFile, replayedPart, type HelpFile } from '../../../classroom/he
 import { TOO_MANY_EVENTS, WORK_LIMIT } from '../../../core/grading/work-limit.ts';
 import { RecordingError } from '../../../core/world/recording.ts';
 import type { LiveTexts } from '../../../languages/en/class/live.ts';
-import { findStep } from '../../course/catalog/find-step.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { replay } from '../../page/state/replay.ts';
+import { findStep } from '../../catalog/find-step.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { replay } from '../../state/replay.ts';
 import { teaching } from '../live/live-teacher.svelte.ts';
 
 export type OpenFailure = 'refused' | 'lost' | 'gone' | 'damaged' | 'long' | 'bug';

@@ -2,12 +2,12 @@
 <script lang="ts">
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { COURSE_TITLES } from '../../catalog/site-index.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { CodeError, codesIn, readCode, writeCode } from '../../../classroom/progress/code.ts';
 	import { loadProgress } from '../../work/saving/load-progress.ts';
 	import { signatureOf } from './save-progress.ts';
-	import { stepIdsOf } from '../../course/catalog/step-ids.ts';
+	import { stepIdsOf } from '../../catalog/step-ids.ts';
 	import { classTextsFor } from '../texts.ts';
 
 	let { onclose }: { onclose: () => void } = $props();

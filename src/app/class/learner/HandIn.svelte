@@ -2,11 +2,11 @@
 <script lang="ts">
 	import { LESSON_POINTS, totalOf } from '../../../core/grading/marks.ts';
 	import { linkForHome } from '../../../classroom/homework-link.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { classOf } from '../../work/progress/learner.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { classOf } from '../../storage/progress/learner.ts';
 	import ClassLink from '../links/ClassLink.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { joinedClass } from '../live/joined.ts';
 	import type { RequestFailure } from '../live/client.ts';
 	import { lastHandIn, assignmentProgress, unsentSteps } from './assignment-progress.ts';

@@ -2,10 +2,10 @@
 <script lang="ts">
 	import { assignmentKey } from '../../../core/grading/assignment.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { storage } from '../../work/storage/storage.ts';
-	import { COURSE_TITLES, headOf } from '../../course/catalog/site-index.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { classOf, courseOf } from '../../work/progress/learner.ts';
+	import { storage } from '../../storage/storage.ts';
+	import { COURSE_TITLES, headOf } from '../../catalog/site-index.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { classOf, courseOf } from '../../storage/progress/learner.ts';
 	import { detectTruncation } from '../../../classroom/truncated-link.ts';
 	import { assignmentOf, keepingHomework, lessonsOf, readPlan } from '../../../classroom/class-plan.ts';
 	import { joinedClass } from '../live/joined.ts';

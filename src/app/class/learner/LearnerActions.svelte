@@ -5,10 +5,10 @@
 	import type { Component } from 'svelte';
 	import { loadedFrom } from '../../../core/grading/marks.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { storage } from '../../work/storage/storage.ts';
+	import { storage } from '../../storage/storage.ts';
 	import { CODE_DIALOG, PROGRESS_FILE } from '../lazy.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { classOf } from '../../work/progress/learner.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { classOf } from '../../storage/progress/learner.ts';
 	import { requestTexts } from '../texts.ts';
 
 	const app = useApp();

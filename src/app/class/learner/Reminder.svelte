@@ -1,8 +1,8 @@
 <!-- @component Reminds a returning learner of work that they haven't handed in. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { askToPersist } from '../../work/storage/persist.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { askToPersist } from '../../storage/persist.ts';
 	import { unsentSteps } from './assignment-progress.ts';
 	import { dueText } from '../time-text.ts';
 	import { classTextsFor } from '../texts.ts';

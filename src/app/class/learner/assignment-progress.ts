@@ -3,11 +3,11 @@
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { assignedSeed, assignmentKey, type Assignment } from '../../../core/grading/assignment.ts';
 import { pointsFor } from '../../../core/grading/marks.ts';
-import { headOf } from '../../course/catalog/site-index.ts';
-import type { Learner } from '../../work/progress/learner.ts';
-import { withoutEarlierSolutions } from '../../work/progress/seen-solutions.ts';
+import { headOf } from '../../catalog/site-index.ts';
+import type { Learner } from '../../storage/progress/learner.ts';
+import { withoutEarlierSolutions } from '../../storage/progress/seen-solutions.ts';
 import { recordedSteps } from '../../work/saving/attempts.ts';
-import type { AppContext } from '../../page/state/app-context.ts';
+import type { AppContext } from '../../state/app-context.ts';
 import { joinedClass } from '../live/joined.ts';
 
 interface LessonScore {

@@ -1,10 +1,10 @@
 // Warns the learner before an action that costs points in an assignment.
 import { pointsFor } from '../../../core/grading/marks.ts';
 import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
-import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
-import type { AppContext } from '../../page/state/app-context.ts';
+import { COURSE_TITLES } from '../../catalog/site-index.ts';
+import type { AppContext } from '../../state/app-context.ts';
 import { showConfirmDialog } from '../../ui/widgets/confirm-dialog.ts';
-import { noteSeen } from '../../work/progress/seen-solutions.ts';
+import { noteSeen } from '../../storage/progress/seen-solutions.ts';
 import { assignmentProgress } from './assignment-progress.ts';
 import { classTextsFor, requestTexts } from '../texts.ts';
 

@@ -1,12 +1,12 @@
 import { normalizeName } from '../../../core/grading/assignment.ts';
 import { integrityOf } from '../../../classroom/progress/checksum.ts';
-import { ProgressStore } from '../../work/progress/progress-store.svelte.ts';
-import { classOf } from '../../work/progress/learner.ts';
+import { ProgressStore } from '../../storage/progress/progress-store.svelte.ts';
+import { classOf } from '../../storage/progress/learner.ts';
 import { readProgressFile, signatureIn } from '../../../classroom/progress/progress-file.ts';
 import { loadProgressFile } from '../../work/saving/load-progress.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { storage } from '../../work/storage/storage.ts';
-import { WorldStore } from '../../work/storage/world-store.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { storage } from '../../storage/storage.ts';
+import { WorldStore } from '../../storage/world-store.ts';
 import { showConfirmDialog } from '../../ui/widgets/confirm-dialog.ts';
 import { joinedClass } from '../live/joined.ts';
 import { updateLearner, activateLearner, inClass, isSameLearner, knownLearner, randomHex } from './switch-learner.ts';

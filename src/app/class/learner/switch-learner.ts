@@ -1,10 +1,10 @@
 import { normalizeName } from '../../../core/grading/assignment.ts';
-import { askToPersist } from '../../work/storage/persist.ts';
+import { askToPersist } from '../../storage/persist.ts';
 import { canReload } from '../../ui/loading/can-reload.ts';
-import { saveValue, storage } from '../../work/storage/storage.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { writeRoute, type Route } from '../../page/routing/route.ts';
-import { classOf, currentLearner, learnerIn, type Learner } from '../../work/progress/learner.ts';
+import { saveValue, storage } from '../../storage/storage.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { writeRoute, type Route } from '../../routing/route.ts';
+import { classOf, currentLearner, learnerIn, type Learner } from '../../storage/progress/learner.ts';
 import { keepingHomework, writePlan, type ClassPlan } from '../../../classroom/class-plan.ts';
 import { liveClass } from '../live/lazy.ts';
 

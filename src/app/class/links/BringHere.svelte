@@ -1,10 +1,10 @@
 <!-- @component A row of the Share menu, with a link and a QR code that take a whole class to the current step. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import ClassLink from './ClassLink.svelte';
 	import { LIVE } from '../live/lazy.ts';
-	import { stepAddress } from '../../page/routing/site-address.ts';
+	import { stepAddress } from '../../routing/site-address.ts';
 
 	// `close` is unused, because the menu must stay open while the class scans the QR code.
 	let { close: _close }: { close: () => void } = $props();

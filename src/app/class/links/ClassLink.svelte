@@ -3,7 +3,7 @@
 	import type { encode } from 'uqr';
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { QR_CODES } from '../lazy.ts';
 	import QrCode from './QrCode.svelte';
 

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { classTextsFor } from '../texts.ts';
 	import type { Step } from '../../../classroom/live-protocol.ts';
 	import { teaching } from './live-teacher.svelte.ts';

@@ -2,8 +2,8 @@
 <script lang="ts">
 	import type { OpenGoal, Step } from '../../../classroom/live-protocol.ts';
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
-	import { lessons } from '../../course/catalog/site-index.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { lessons } from '../../catalog/site-index.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { useTexts } from '../texts.ts';
 
 	let { lesson, step, goal }: Step & { goal: OpenGoal } = $props();

@@ -1,13 +1,13 @@
 <!-- @component Connects the page to its live class, and shows the class's notices below the top bar. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { COURSE_TITLES, headOf } from '../../course/catalog/site-index.ts';
+	import { COURSE_TITLES, headOf } from '../../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { readPlan } from '../../../classroom/class-plan.ts';
-	import { currentLearner } from '../../work/progress/learner.ts';
-	import type { Route } from '../../page/routing/route.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { storage } from '../../work/storage/storage.ts';
+	import { currentLearner } from '../../storage/progress/learner.ts';
+	import type { Route } from '../../routing/route.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { storage } from '../../storage/storage.ts';
 	import { classTextsFor } from '../texts.ts';
 	import AskForHelp from '../help/AskForHelp.svelte';
 	import CopyNote from '../help/CopyNote.svelte';

@@ -1,9 +1,9 @@
 <!-- @component Shows the teacher of a live class which step each learner is on, and who needs help with what. -->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
-	import { headOf, type CourseEntry } from '../../course/catalog/site-index.ts';
+	import { headOf, type CourseEntry } from '../../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { useTexts } from '../texts.ts';
 	import Requests from '../help/Requests.svelte';
 	import GoalText from './GoalText.svelte';

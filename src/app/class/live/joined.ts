@@ -1,4 +1,4 @@
-import type { Learner } from '../../work/progress/learner.ts';
+import type { Learner } from '../../storage/progress/learner.ts';
 import { liveClass } from './lazy.ts';
 
 /** Returns the learner's membership in the live class that serves this page, or undefined if they haven't joined. */

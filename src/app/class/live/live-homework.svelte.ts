@@ -1,9 +1,9 @@
 import { hasSameHomework, readPlan } from '../../../classroom/class-plan.ts';
 import { earlierLinks } from '../../../classroom/homework-list.ts';
 import { isStringArray } from '../../../classroom/progress/progress.ts';
-import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { loadValue, saveValue } from '../../work/storage/storage.ts';
+import { COURSE_TITLES } from '../../catalog/site-index.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { loadValue, saveValue } from '../../storage/storage.ts';
 import { unsentSteps } from '../learner/assignment-progress.ts';
 import { updateLearner } from '../learner/switch-learner.ts';
 

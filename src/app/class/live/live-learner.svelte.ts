@@ -1,5 +1,5 @@
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { loadValue, storage } from '../../work/storage/storage.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { loadValue, storage } from '../../storage/storage.ts';
 import { joinedClass } from './joined.ts';
 import { LearnerClient, type HelpState, type RequestFailure } from './client.ts';
 import { liveClass } from './lazy.ts';

@@ -1,6 +1,6 @@
 import type { Unavailable } from '../../../core/grading/submission.ts';
 import { readPlan } from '../../../classroom/class-plan.ts';
-import { storage } from '../../work/storage/storage.ts';
+import { storage } from '../../storage/storage.ts';
 import type { Report } from '../../../classroom/uploads/report.ts';
 import { liveReports, readHandIn } from '../../../classroom/uploads/seat-report.ts';
 import { TeacherClient, type RequestFailure } from './client.ts';

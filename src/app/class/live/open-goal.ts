@@ -1,7 +1,7 @@
 import type { OpenGoal } from '../../../classroom/live-protocol.ts';
-import { stepTestOf } from '../../course/autoplay/step-test.svelte.ts';
+import { stepTestOf } from '../../simulation/autoplay/step-test.svelte.ts';
 import { fixTestOf } from '../../course/lesson/incident/fix-test.svelte.ts';
-import type { LessonNavigator } from '../../page/state/lesson-navigator.svelte.ts';
+import type { LessonNavigator } from '../../state/lesson-navigator.svelte.ts';
 
 /** Returns what keeps the learner in the current step, or undefined if nothing does. */
 export function openGoalOf({ lesson, session, guide, watch }: LessonNavigator): OpenGoal | undefined {

@@ -1,6 +1,6 @@
 <!-- @component The bar below the slides, for jumping to a part or a slide, and for doing without a clicker. -->
 <script lang="ts">
-	import { parseRoute } from '../../page/routing/route.ts';
+	import { parseRoute } from '../../routing/route.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useProjection } from './projection.svelte.ts';
 	import type { Slide } from './slides.ts';

@@ -3,13 +3,13 @@
 	import { onMount, untrack } from 'svelte';
 	import { prefersReducedMotion } from 'svelte/motion';
 	import type { Figure } from '../../../core/lesson/figure/figure.ts';
-	import { loadData } from '../../course/catalog/site-index.ts';
+	import { loadData } from '../../catalog/site-index.ts';
 	import Commands from '../../course/figure/Commands.svelte';
 	import Controls from '../../course/figure/Controls.svelte';
 	import { FIGURE_TEXTS } from '../../course/figure/lazy.ts';
 	import { Player } from '../../course/figure/player.svelte.ts';
 	import Stage from '../../course/figure/Stage.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { useProjection } from './projection.svelte.ts';
 	import type { SlideOf } from './slides.ts';

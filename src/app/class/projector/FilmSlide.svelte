@@ -4,7 +4,7 @@
 	import LessonFilm from '../../course/watch/LessonFilm.svelte';
 	import { Screening } from '../../course/watch/screening.svelte.ts';
 	import { WATCH_TEXTS } from '../../course/watch/texts.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
+	import { writeRoute } from '../../routing/route.ts';
 	import { altShortcut } from '../../ui/dom/keyboard.ts';
 	import { useProjection } from './projection.svelte.ts';
 	import type { SlideOf } from './slides.ts';

@@ -1,7 +1,7 @@
 <!-- @component A link for the whole room: its QR code beside some text, and its address below. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { QR_CODES } from '../lazy.ts';
 	import QrCode from '../links/QrCode.svelte';
 

@@ -1,13 +1,13 @@
 <!-- @component The projector's current slide and its bar. It handles the clicker, and keeps the place in the address. -->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
-	import { isProjectorHash } from '../../page/routing/projector-address.ts';
-	import { initialLanguage, isTheme } from '../../page/settings/settings.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { isProjectorHash } from '../../routing/projector-address.ts';
+	import { initialLanguage, isTheme } from '../../settings/settings.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { pageTurn, SlideKeys } from '../../ui/dom/clicker.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { isLanguage } from '../../../core/locale/languages.ts';
-	import { parseStored, storage } from '../../work/storage/storage.ts';
+	import { parseStored, storage } from '../../storage/storage.ts';
 	import { readAddress, writeAddress } from './address.ts';
 	import Bar from './Bar.svelte';
 	import Card from './Card.svelte';

@@ -2,10 +2,10 @@
 <script lang="ts">
 	import { assignmentOf, writePlan } from '../../../classroom/class-plan.ts';
 	import { isLocalAddress, linkForHome } from '../../../classroom/homework-link.ts';
-	import { lessons } from '../../course/catalog/site-index.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { siteAddress } from '../../page/routing/site-address.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { lessons } from '../../catalog/site-index.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { siteAddress } from '../../routing/site-address.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { liveClass } from '../live/lazy.ts';

@@ -1,4 +1,4 @@
-import { PROJECTOR_HASH } from '../../page/routing/projector-address.ts';
+import { PROJECTOR_HASH } from '../../routing/projector-address.ts';
 
 const KEYS = ['plan', 'part', 'slide', 'click', 'show'] as const;
 

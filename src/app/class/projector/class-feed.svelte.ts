@@ -1,6 +1,6 @@
 import { readPlan } from '../../../classroom/class-plan.ts';
 import type { Seat } from '../../../classroom/live-protocol.ts';
-import { loadValue, storage } from '../../work/storage/storage.ts';
+import { loadValue, storage } from '../../storage/storage.ts';
 import { LearnerClient, TeacherClient } from '../live/client.ts';
 import { liveClass } from '../live/lazy.ts';
 import { teaching } from '../live/live-teacher.svelte.ts';

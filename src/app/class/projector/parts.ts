@@ -1,5 +1,5 @@
 import { assignmentOf, type ClassPlan } from '../../../classroom/class-plan.ts';
-import type { PlanSlot, ReadyPlan } from '../../course/catalog/ready-plan.ts';
+import type { PlanSlot, ReadyPlan } from '../../catalog/ready-plan.ts';
 
 /** A lesson, a talk or a break. It leaves out the plan's notes for the teacher. */
 export interface Activity extends Pick<PlanSlot, 'id' | 'title' | 'figures'> {

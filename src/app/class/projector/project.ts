@@ -1,4 +1,4 @@
-import { writeRoute, type Route } from '../../page/routing/route.ts';
+import { writeRoute, type Route } from '../../routing/route.ts';
 import { writeAddress, type ProjectorAddress } from './address.ts';
 
 const WINDOW_NAME = 'swarmlab-projector';

@@ -1,7 +1,7 @@
 import { answerKey } from '../../../classroom/progress/progress.ts';
 import type { Setting } from '../../../core/lesson/figure/figure.ts';
 import type { BlockOf, Lesson, Step } from '../../../core/lesson/lesson-types.ts';
-import type { PlanFigure } from '../../course/catalog/ready-plan.ts';
+import type { PlanFigure } from '../../catalog/ready-plan.ts';
 import { figureSlideId } from './address.ts';
 import type { Activity, Part } from './parts.ts';
 

@@ -1,7 +1,7 @@
 <!-- @component Lists links to the site's ready-made class plans, if there are any. -->
 <script lang="ts">
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { useTexts } from '../texts.ts';
 	import { PLAN_PREFIX, READY_PLANS } from './plans.ts';

@@ -1,9 +1,9 @@
 <!-- @component Shows a ready-made class plan and its class link. The printed version fits on one page. -->
 <script lang="ts">
 	import { writePlan } from '../../../classroom/class-plan.ts';
-	import { lessonsOfPlan, type ReadyPlan } from '../../course/catalog/ready-plan.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { siteAddress } from '../../page/routing/site-address.ts';
+	import { lessonsOfPlan, type ReadyPlan } from '../../catalog/ready-plan.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { siteAddress } from '../../routing/site-address.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import ClassLink from '../links/ClassLink.svelte';

@@ -1,8 +1,8 @@
 <!-- @component The timetable for one day of a class plan. Lessons open in a new tab, and figures on the projector. -->
 <script lang="ts">
-	import type { PlanSlot } from '../../course/catalog/ready-plan.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import type { PlanSlot } from '../../catalog/ready-plan.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { figureSlideId, writeAddress, type ProjectorAddress } from '../projector/address.ts';
 	import { sendToProjector } from '../projector/project.ts';

@@ -1,5 +1,5 @@
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { loadReadyPlans } from '../../course/catalog/site-index.ts';
+import { loadReadyPlans } from '../../catalog/site-index.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const READY_PLANS = new Lazy(async () => (await loadReadyPlans()) ?? byLanguage(() => []));

@@ -1,13 +1,13 @@
 import { sha256Hex } from '../../../core/formats/sha256.ts';
-import { saveValue, storage } from '../../work/storage/storage.ts';
-import { ProgressStore } from '../../work/progress/progress-store.svelte.ts';
-import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { stepIdsOf } from '../../course/catalog/step-ids.ts';
-import type { Learner } from '../../work/progress/learner.ts';
+import { saveValue, storage } from '../../storage/storage.ts';
+import { ProgressStore } from '../../storage/progress/progress-store.svelte.ts';
+import { COURSE_TITLES } from '../../catalog/site-index.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { stepIdsOf } from '../../catalog/step-ids.ts';
+import type { Learner } from '../../storage/progress/learner.ts';
 import { readAttempt, resultToReport, type Attempt } from './scorm-attempt.ts';
 import { readSuspendData, withAttempt, writeSuspendData } from './suspend-data.ts';
-import { EMBED_TEXTS } from '../../page/settings/embed-texts.ts';
+import { EMBED_TEXTS } from '../../settings/embed-texts.ts';
 
 /** The API that a learning platform provides to a SCORM 1.2 package. */
 interface ScormApi {

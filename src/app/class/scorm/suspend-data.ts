@@ -1,8 +1,8 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { parseStored } from '../../work/storage/storage.ts';
+import { parseStored } from '../../storage/storage.ts';
 import { isProgress, type Progress } from '../../../classroom/progress/progress.ts';
 import { CodeError, readCode, writeCode, type Steps } from '../../../classroom/progress/code.ts';
-import type { Learner } from '../../work/progress/learner.ts';
+import type { Learner } from '../../storage/progress/learner.ts';
 
 /** Maximum length of `cmi.suspend_data` in SCORM 1.2. */
 const MAX_LENGTH = 4096;

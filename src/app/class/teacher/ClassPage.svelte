@@ -5,12 +5,12 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { classCsv } from '../../../classroom/table/csv.ts';
-	import { stepIdsOf } from '../../course/catalog/step-ids.ts';
+	import { stepIdsOf } from '../../catalog/step-ids.ts';
 	import Cell from '../../course/lesson/navigation/StepCell.svelte';
-	import { PROJECTOR_HASH } from '../../page/routing/projector-address.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { siteAddress } from '../../page/routing/site-address.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { PROJECTOR_HASH } from '../../routing/projector-address.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { siteAddress } from '../../routing/site-address.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { download } from '../../ui/dom/download.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import ClassAnswers from '../grading/ClassAnswers.svelte';

@@ -3,8 +3,8 @@
 	import { untrack } from 'svelte';
 	import { assignmentKey, type Assignment } from '../../../core/grading/assignment.ts';
 	import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-	import { lessons as entries } from '../../course/catalog/site-index.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { lessons as entries } from '../../catalog/site-index.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { isWorthRetrying } from '../grading/replay-pool.svelte.ts';
 	import { LIVE } from '../live/lazy.ts';
 	import { useTexts } from '../texts.ts';

@@ -1,9 +1,9 @@
 <!-- @component Lets the teacher choose lessons or whole chapters, and put them in order. -->
 <script lang="ts">
 	import { groups, sum } from 'd3';
-	import { headOf, type CourseEntry } from '../../course/catalog/site-index.ts';
+	import { headOf, type CourseEntry } from '../../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { useTexts } from '../texts.ts';
 
 	interface Props {

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { LANGUAGE_INFO, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
-	import type { CourseEntry } from '../../course/catalog/site-index.ts';
+	import type { CourseEntry } from '../../catalog/site-index.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import ClassLink from '../links/ClassLink.svelte';
 	import { TEXT_SIZES, writeClassLink, writePlan } from '../../../classroom/class-plan.ts';
@@ -11,7 +11,7 @@
 	import Field from './Field.svelte';
 	import LessonPicker from './LessonPicker.svelte';
 	import { roster } from './roster.svelte.ts';
-	import { siteAddress } from '../../page/routing/site-address.ts';
+	import { siteAddress } from '../../routing/site-address.ts';
 	import { useTexts } from '../texts.ts';
 
 	let { course }: { course: readonly CourseEntry[] } = $props();

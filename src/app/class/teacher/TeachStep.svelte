@@ -1,11 +1,11 @@
 <!-- @component Lets the teacher select a step, and shows a link to that step and its teaching notes. -->
 <script lang="ts">
-	import { headOf, type CourseEntry } from '../../course/catalog/site-index.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { headOf, type CourseEntry } from '../../catalog/site-index.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import ClassLink from '../links/ClassLink.svelte';
 	import { LIVE } from '../live/lazy.ts';
 	import { roster } from './roster.svelte.ts';
-	import { stepAddress } from '../../page/routing/site-address.ts';
+	import { stepAddress } from '../../routing/site-address.ts';
 	import TeacherNotes from './TeacherNotes.svelte';
 	import { useTexts } from '../texts.ts';
 

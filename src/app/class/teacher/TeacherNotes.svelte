@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { checksOf, formatAction, predictionsOf, solutionOf, type Action } from '../../../core/lesson/lesson-types.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { useTexts } from '../texts.ts';
 
 	let { lesson: id, step: stepId }: { lesson: string; step: string } = $props();

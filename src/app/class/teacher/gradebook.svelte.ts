@@ -7,7 +7,7 @@ import { reportKey } from '../../../classroom/uploads/report-keys.ts';
 import { assignmentKey } from '../../../core/grading/assignment.ts';
 import { isForAssignment } from '../../../core/grading/marks.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { COURSE_TITLES, headOf } from '../../course/catalog/site-index.ts';
+import { COURSE_TITLES, headOf } from '../../catalog/site-index.ts';
 import { LIVE } from '../live/lazy.ts';
 import { NO_HOMEWORK, roster } from './roster.svelte.ts';
 

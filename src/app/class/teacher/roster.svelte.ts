@@ -1,10 +1,10 @@
 import { sha256Hex } from '../../../core/formats/sha256.ts';
 import { isStringArray } from '../../../classroom/progress/progress.ts';
-import { saveValue, loadValue, storage } from '../../work/storage/storage.ts';
+import { saveValue, loadValue, storage } from '../../storage/storage.ts';
 import { codesIn, type Steps } from '../../../classroom/progress/code.ts';
 import type { Change } from '../../../classroom/table/decisions.ts';
 import type { DroppedFile } from '../../ui/dom/folders.ts';
-import { lessonsOfPlan, type ReadyPlan } from '../../course/catalog/ready-plan.ts';
+import { lessonsOfPlan, type ReadyPlan } from '../../catalog/ready-plan.ts';
 import { importFiles } from './import-files.ts';
 import type { Assignment } from '../../../core/grading/assignment.ts';
 import {

@@ -9,7 +9,7 @@
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { TwoParts } from '../../../languages/narration/moment-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { explainerFor } from './event-explainer.ts';
 	import { WHY } from './lazy.ts';

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Still } from '../../simulation/session/stills.ts';
 	import type { Moments } from './moments.svelte.ts';
 

@@ -5,7 +5,7 @@
 	import type { Problem, UserInput } from '../../../core/view/diagnosis/problem.ts';
 	import { isFileInput } from '../../../core/world/file-inputs.ts';
 	import { problemText, quote } from '../../../languages/narration/problem-text.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';

@@ -1,6 +1,6 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import { isOneOf, type Fact, type Problem } from '../../../core/view/diagnosis/problem.ts';
-import type { ClusterObject } from '../../panes/xterm/mention.ts';
+import type { ClusterObject } from '../../xterm/mention.ts';
 import type { NameIndex } from '../../simulation/session/highlights.ts';
 
 function namesIn({ kind, name, detail = '', machine = '' }: Fact): string[] {

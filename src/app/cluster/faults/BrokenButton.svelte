@@ -3,7 +3,7 @@
 	import { activeFaults } from '../../../core/view/diagnosis/active-faults.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import BrokenList from './BrokenList.svelte';

@@ -3,7 +3,7 @@
 	import { activeFaults } from '../../../core/view/diagnosis/active-faults.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { session, onrepaired = () => {} }: { session: Session; onrepaired?: () => void } = $props();
 	const settings = useSettings();

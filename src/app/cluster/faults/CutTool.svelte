@@ -5,7 +5,7 @@
 	import { isComposing } from '../../ui/dom/keyboard.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { machinePositions, sidesOfLine, extendLine, type Line, type Point } from './sides.ts';
 	import SplitDialog from './SplitDialog.svelte';
 

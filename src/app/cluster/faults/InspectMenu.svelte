@@ -8,7 +8,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../ui/icons/icons.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import MenuFrame from './MenuFrame.svelte';
 	import { useOfferedTerminals } from './offered-terminals.ts';
 	import type { Inspection } from './task-commands.ts';

@@ -8,7 +8,7 @@
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import MenuFrame from './MenuFrame.svelte';
 	import type { MenuProps } from './menu-props.ts';
 	import { FAULT_TOOLS } from './lazy.ts';

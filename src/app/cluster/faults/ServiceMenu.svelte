@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { replicasView } from '../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import InspectMenu from './InspectMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
 	import { useOfferedTerminals } from './offered-terminals.ts';

@@ -4,7 +4,7 @@
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	interface Props {
 		session: Session;

@@ -8,8 +8,8 @@
 	import { replicasView, type TaskMark } from '../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import InspectMenu from './InspectMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
 	import { machineRows } from './menu-rows.ts';

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { DEFAULT_VALUES, plainNumber, rangeOf, RANGES, faultArguments, type ValueFault } from './values.ts';

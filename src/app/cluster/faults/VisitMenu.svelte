@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { causeChain } from '../../../core/view/diagnosis/cause-chain.ts';
 	import { explain } from '../../../languages/narration/explain.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import MenuFrame from './MenuFrame.svelte';
 	import type { MenuProps } from './menu-props.ts';

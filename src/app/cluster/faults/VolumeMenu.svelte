@@ -3,7 +3,7 @@
 	import { shortId } from '../../../core/view/text/names.ts';
 	import { volumesOn } from '../../../core/view/replicas/volumes.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import InspectMenu from './InspectMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
 	import { volumeInspections } from './task-commands.ts';

@@ -1,7 +1,7 @@
 <!-- @component A film's controls: Play, a scrubber with the chapters, the remaining time, the speed, and the text version. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Player } from './player.svelte.ts';
 	import Scrubber from './Scrubber.svelte';

@@ -1,6 +1,6 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { DIAGRAMS } from '../diagrams/diagram-table.ts';
 import { IMAGES, RAFT_DETAILS } from '../diagrams/lazy.ts';

@@ -1,4 +1,4 @@
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { sessionSubject } from './session-subject.ts';
 import { showPictureDialog } from './show-dialog.ts';

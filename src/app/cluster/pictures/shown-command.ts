@@ -1,4 +1,4 @@
-import { widthOf } from '../../panes/xterm/scrolling/tables.ts';
+import { widthOf } from '../../xterm/scrolling/tables.ts';
 import type { Mask } from './mask.ts';
 
 /** The number of characters that fit into a line of a picture's terminal. */

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { keepTypingFocus } from './keep-typing-focus.ts';
 
 	let { session }: { session: Session } = $props();

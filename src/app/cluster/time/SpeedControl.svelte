@@ -1,7 +1,7 @@
 <!-- @component A button that opens a slider for the simulation speed. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 

@@ -1,6 +1,6 @@
 <!-- @component The one time control that matters now, for the narrow layout: back to now, play, or skip the wait. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { watchPause } from './pause.svelte.ts';

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import BackToPresent from './BackToPresent.svelte';
 	import SkipWait from './SkipWait.svelte';

@@ -6,7 +6,7 @@
 	import { Size } from '../diagrams/frame/size.svelte.ts';
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { nearestMoment, spanOf, ticksFor, type TimelineEntry } from '../../simulation/session/timeline.ts';
 	import { explainerFor } from '../explanation/event-explainer.ts';

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { TimelineRows } from './timeline-rows.ts';
 	import { explainerFor } from '../explanation/event-explainer.ts';

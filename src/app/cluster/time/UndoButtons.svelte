@@ -1,7 +1,7 @@
 <!-- @component The Undo, Redo and Branches buttons. Redo and Branches only appear when they can be used. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { BRANCHES } from './lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { keepTypingFocus } from './keep-typing-focus.ts';

@@ -1,6 +1,6 @@
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
-import type { Settings } from '../../page/settings/settings.svelte.ts';
+import type { Settings } from '../../settings/settings.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /**

@@ -3,7 +3,7 @@
 	import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { Snippet } from 'svelte';
 	import DiagramTabs from './DiagramTabs.svelte';
 	import MoreMenu from './MoreMenu.svelte';

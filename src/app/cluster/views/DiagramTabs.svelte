@@ -1,7 +1,7 @@
 <!-- @component The tabs for choosing a diagram. The arrow keys cycle through them. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 
 	let { names }: { names: readonly DiagramName[] } = $props();
 	const { settings, workspace } = useApp();

@@ -1,5 +1,6 @@
 <!-- @component The diagram panel, which shows the selected diagram below its tabs. -->
 <script lang="ts">
+	import type { Component } from 'svelte';
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { highlightMarks } from '../diagrams/frame/highlight-marks.ts';
@@ -13,11 +14,10 @@
 	import { longPress } from '../faults/long-press.ts';
 	import { FAULT_TOOLS } from '../faults/lazy.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { INCIDENT } from '../../course/lesson/lazy.ts';
 	import { viewerOf } from '../../simulation/session/viewpoint.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { MIN_DIAGRAM_HEIGHT } from '../../page/settings/layout.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { MIN_DIAGRAM_HEIGHT } from '../../settings/layout.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { TIMELINE_TEXT } from '../time/lazy.ts';
 	import { ContentHeight } from './content-height.svelte.ts';
 	import DiagramBar from './DiagramBar.svelte';
@@ -37,11 +37,13 @@
 		/** True if the drawing grows to fill the panel, and can have small diagrams beside it. It must not change. */
 		isStage?: boolean;
 		hasBar?: boolean;
+		/** Annotates the drawing in an incident's debrief. */
+		Clues?: Component<{ session: Session; diagram: HTMLElement }> | undefined;
 		/** If set, clicking a machine calls this function instead of opening its menu, and faults can't be injected. */
 		onmachine?: ((machine: string) => void) | undefined;
 	}
 
-	let { session, room, isStage = false, hasBar = true, onmachine }: Props = $props();
+	let { session, room, isStage = false, hasBar = true, Clues, onmachine }: Props = $props();
 	const app = useApp();
 	const { settings, workspace, lessonNav } = app;
 	let hasFaults = $derived(!session.isCauseHidden && isBroken(session.facts.cluster));
@@ -248,10 +250,7 @@
 			</div>{/if}
 	</div>
 	<div use:foot.observe>
-		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.current}<INCIDENT.current.Clues
-				{session}
-				diagram={drawing}
-			/>{/if}
+		{#if isDebrief && hasBar && !viewer && drawing && Clues}<Clues {session} diagram={drawing} />{/if}
 	</div>
 </section>
 {#if menu}

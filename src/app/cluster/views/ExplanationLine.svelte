@@ -1,7 +1,7 @@
 <!-- @component The explanation line, whose stories can be saved as pictures. -->
 <script lang="ts">
 	import type { ComponentProps } from 'svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Explanation from '../explanation/Explanation.svelte';
 	import { SESSION_PICTURE } from '../pictures/lazy.ts';
 

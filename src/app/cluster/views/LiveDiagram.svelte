@@ -3,7 +3,7 @@
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onmenu'> {

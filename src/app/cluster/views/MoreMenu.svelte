@@ -2,7 +2,7 @@
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 

@@ -4,7 +4,7 @@
 	import { DIAGRAMS } from '../diagrams/diagram-table.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import SwitchRow from '../../ui/widgets/SwitchRow.svelte';
 	import { VIEWPOINTS } from './lazy.ts';
 	import { FIXED_TAB_COUNT } from './tabs.ts';

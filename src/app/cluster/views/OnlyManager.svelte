@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
 	import { conditionOf } from '../../../core/view/machine-mark.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 

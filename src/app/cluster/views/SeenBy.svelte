@@ -9,7 +9,7 @@
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import { viewerOf } from '../../simulation/session/viewpoint.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();

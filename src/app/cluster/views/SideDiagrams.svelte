@@ -5,7 +5,7 @@
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Separator from '../../ui/widgets/Separator.svelte';
 	import type { DiagramProps } from '../diagrams/diagram.ts';
 	import type { DisplayedCluster } from './displayed-cluster.ts';

@@ -6,7 +6,7 @@
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { session, viewer }: { session: Session; viewer: string } = $props();
 	const settings = useSettings();

@@ -1,4 +1,4 @@
-import { hasEarlyCommand } from '../../panes/xterm/early/take-over.ts';
+import { hasEarlyCommand } from '../../xterm/early/take-over.ts';
 import type { Facts } from '../../simulation/session/facts.svelte.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import { subjectOf } from './subject.ts';
 
 /**

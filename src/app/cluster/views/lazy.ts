@@ -1,7 +1,7 @@
 import type { Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
 import { firstCommand } from './first-command.svelte.ts';
 
 /** The lazily loaded diagrams, explanation line and time bar. */

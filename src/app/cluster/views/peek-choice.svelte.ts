@@ -1,5 +1,5 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { Size } from '../diagrams/frame/size.svelte.ts';
 import type { DisplayedCluster } from './displayed-cluster.ts';

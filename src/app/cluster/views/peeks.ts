@@ -1,6 +1,6 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
-import type { PeekDemand } from '../../page/state/workspace.svelte.ts';
+import type { PeekDemand } from '../../state/workspace.svelte.ts';
 import { isCoreDiagram } from './subject.ts';
 
 export interface PeekSituation {

@@ -3,8 +3,8 @@
 	step numbers instead of links.
 -->
 <script lang="ts">
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Command from './Command.svelte';
 	import { idOfTopic, STACK_FILE } from './entries.ts';
 	import KeyTree from './KeyTree.svelte';

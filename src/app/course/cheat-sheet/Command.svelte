@@ -3,8 +3,8 @@
 -->
 <script lang="ts">
 	import { SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
-	import type { SheetCommand } from '../catalog/cheat-sheet.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import type { SheetCommand } from '../../catalog/cheat-sheet.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { idOfCommand, idOfFlag, linkTo } from './entries.ts';
 
 	interface Props {

@@ -1,6 +1,6 @@
 <!-- @component The keys of a stack file, indented as in YAML, each with the step that teaches it. -->
 <script lang="ts">
-	import type { SheetKey } from '../catalog/cheat-sheet.ts';
+	import type { SheetKey } from '../../catalog/cheat-sheet.ts';
 	import { linkTo } from './entries.ts';
 
 	interface Props {

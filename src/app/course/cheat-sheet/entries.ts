@@ -1,6 +1,6 @@
 import type { SheetTexts } from '../../../languages/en/cheat-sheet.ts';
-import type { CheatSheet, SheetCommand, SheetFlag, SheetStep } from '../catalog/cheat-sheet.ts';
-import { writeRoute } from '../../page/routing/route.ts';
+import type { CheatSheet, SheetCommand, SheetFlag, SheetStep } from '../../catalog/cheat-sheet.ts';
+import { writeRoute } from '../../routing/route.ts';
 
 /** A linkable item of the cheat sheet: the sheet itself, a topic, a command, a flag or a key. */
 export interface SheetEntry {

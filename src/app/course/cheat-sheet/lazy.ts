@@ -1,6 +1,6 @@
 import type { SheetTexts } from '../../../languages/en/cheat-sheet.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { loadCheatSheet } from '../catalog/site-index.ts';
+import { loadCheatSheet } from '../../catalog/site-index.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** Lazily loads the cheat sheet and its UI texts for each language. */

@@ -2,7 +2,7 @@ import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { DIAGRAMS } from '../../cluster/diagrams/diagram-table.ts';
 import { IMAGES, RAFT_DETAILS, TEXT_VIEW } from '../../cluster/diagrams/lazy.ts';
-import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** Loads the lazy modules that Picture.svelte needs to render a figure. */

@@ -1,5 +1,5 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-import { siteAddress } from '../../page/routing/site-address.ts';
+import { siteAddress } from '../../routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
 import type { HashedRecording } from '../../simulation/worker/protocol.ts';
 import { packSession } from '../../work/links/link-data.ts';

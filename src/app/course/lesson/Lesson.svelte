@@ -9,8 +9,8 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { closingOf } from '../catalog/closing.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { closingOf } from '../../catalog/closing.ts';
 	import { lazyModulesFor } from './blocks.ts';
 	import type { EmbedFrame } from './embed-frame.ts';
 	import Goals from './goals/Goals.svelte';

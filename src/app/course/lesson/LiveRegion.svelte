@@ -4,7 +4,7 @@
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
 	import { isRepair } from '../../../core/view/text/faults.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { speech } from '../../ui/dom/speech.svelte.ts';
 	import { noteFor } from './goals/reason.ts';
 	import { todoText } from './goals/todo-text.ts';

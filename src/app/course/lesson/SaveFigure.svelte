@@ -1,6 +1,6 @@
 <!-- @component A menu that saves a figure or plot as an SVG or PNG file. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';

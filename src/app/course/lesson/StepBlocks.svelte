@@ -1,9 +1,9 @@
 <!-- @component Renders a step's blocks in order, and scrolls newly revealed blocks into view. -->
 <script lang="ts">
 	import type { Block } from '../../../core/lesson/lesson-types.ts';
-	import { runsOf } from '../catalog/step-run.ts';
+	import { runsOf } from '../../catalog/step-run.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { componentOf } from './blocks.ts';
 	import FaultCommand from './commands/FaultCommand.svelte';
 	import { showNew } from './scrolling.ts';

@@ -6,7 +6,7 @@
 	import { tick, type Snippet } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { useNarrow } from './narrow.ts';
 	import {
 		bringIntoView,

@@ -5,7 +5,7 @@ export { default as Glossary } from './glossary/Glossary.svelte';
 export { default as Hints } from './goals/Hints.svelte';
 export { default as Output } from './blocks/Output.svelte';
 export { default as Predict } from './questions/Predict.svelte';
-export { recordHint } from '../../work/progress/practice-log.ts';
+export { recordHint } from '../../storage/progress/practice-log.ts';
 export { jumpTo, restartAt } from './navigation/restart.ts';
 export { default as Stuck } from './navigation/Stuck.svelte';
 export { default as TermPopover } from './glossary/TermPopover.svelte';

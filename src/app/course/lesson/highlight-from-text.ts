@@ -1,6 +1,6 @@
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
-import type { ClusterObject } from '../../panes/xterm/mention.ts';
+import type { ClusterObject } from '../../xterm/mention.ts';
 import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 

@@ -15,17 +15,17 @@
 	import { tick } from 'svelte';
 	import { entriesOf } from '../cheat-sheet/entries.ts';
 	import { SHEETS } from '../cheat-sheet/lazy.ts';
-	import { errorsPage } from '../errors/addresses.ts';
-	import { ERRORS } from '../errors/lazy.ts';
+	import { errorsPage } from '../../catalog/errors/addresses.ts';
+	import { ERRORS } from '../../catalog/errors/lazy.ts';
 	import { seenDebriefs } from './debriefs.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { COURSE_TITLES, loadSearchIndex, headOf } from '../catalog/site-index.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { COURSE_TITLES, loadSearchIndex, headOf } from '../../catalog/site-index.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import MarkedText from './MarkedText.svelte';
 	import { findPages, otherPages, type OtherPage } from './pages.ts';
 	import { mergeSteps, Search } from './search.ts';
-	import type { SearchTerm } from '../catalog/search-index.ts';
+	import type { SearchTerm } from '../../catalog/search-index.ts';
 	import { SEARCH_TEXTS } from './texts.ts';
 
 	interface Props {

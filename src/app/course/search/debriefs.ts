@@ -2,9 +2,9 @@ import { loadSavedRecording } from '../../../classroom/progress/unpack.ts';
 import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { WorldStore } from '../../work/storage/world-store.ts';
-import type { SearchIndex } from '../catalog/search-index.ts';
-import { linesOf } from '../catalog/search-text.ts';
+import type { WorldStore } from '../../storage/world-store.ts';
+import type { SearchIndex } from '../../catalog/search-index.ts';
+import { linesOf } from '../../catalog/search-text.ts';
 
 /**
  * Builds a search index of the incident debriefs that the learner has seen. The site's index omits debriefs, because

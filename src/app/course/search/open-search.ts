@@ -1,7 +1,7 @@
 import { flushSync } from 'svelte';
 import { typedCharacter } from '../../ui/dom/keyboard.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 
 const SEARCH = new Lazy(() => import('./Search.svelte'));
 

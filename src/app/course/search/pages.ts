@@ -1,7 +1,7 @@
 import type { DrillPageTexts } from '../../../languages/en/drill-page.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import type { Route } from '../../page/routing/route.ts';
+import type { Route } from '../../routing/route.ts';
 import { stem, splitWords, type Word } from './words.ts';
 
 /** A searchable page other than a lesson. */

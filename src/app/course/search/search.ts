@@ -1,5 +1,5 @@
 import type { SheetEntry } from '../cheat-sheet/entries.ts';
-import type { SearchIndex, SearchTerm } from '../catalog/search-index.ts';
+import type { SearchIndex, SearchTerm } from '../../catalog/search-index.ts';
 import { stem, queryWords, rephrase, splitWords, type Word } from './words.ts';
 
 /** A text split into matching and non-matching segments. */

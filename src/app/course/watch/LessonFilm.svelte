@@ -3,7 +3,7 @@
 	import type { Snippet } from 'svelte';
 	import Controls from '../../cluster/film/Controls.svelte';
 	import Screen from '../../cluster/film/Screen.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import type { Screening } from './screening.svelte.ts';

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { onMount } from 'svelte';
 	import { handleFilmKey } from '../../cluster/film/keys.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import LessonFilm from './LessonFilm.svelte';
 	import type { LessonWatch } from './lesson-watch.svelte.ts';

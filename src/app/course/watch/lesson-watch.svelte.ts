@@ -4,12 +4,12 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { takeSnapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import type { Watching } from '../../page/state/lesson-navigator.svelte.ts';
-import { watchedStep } from '../../page/routing/route.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import type { Watching } from '../../state/lesson-navigator.svelte.ts';
+import { watchedStep } from '../../routing/route.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { worldOfLesson } from '../../work/saving/lesson-worlds.ts';
-import { findStep } from '../catalog/find-step.ts';
+import { findStep } from '../../catalog/find-step.ts';
 import { Screening } from './screening.svelte.ts';
 import { WATCH_TEXTS } from './texts.ts';
 

@@ -3,8 +3,8 @@ import type { StepRange } from '../../../core/lesson/film/film-range.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { loadFilm } from '../../cluster/film/load-film.ts';
 import { Player } from '../../cluster/film/player.svelte.ts';
-import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
-import { translatorOfNotes } from '../../panes/xterm/translated-notes.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
+import { translatorOfNotes } from '../../xterm/translated-notes.ts';
 import { useTool } from '../../simulation/worker-client/client.ts';
 import { lessonFilm } from './lesson-film.ts';
 

@@ -2,7 +2,7 @@
 import type { PlayedAction } from '../../../post/play/play-action.ts';
 import type { ActionResult, PostAction } from '../../../post/post-types.ts';
 import { AddressTranslator } from '../../api/address-translator.ts';
-import type { Notice } from '../../page/state/notices.svelte.ts';
+import type { Notice } from '../../state/notices.svelte.ts';
 import type { EmbedState, Lab } from '../embed-state.svelte.ts';
 import { actionsIn } from './actions-in.ts';
 import { BlockPlayer } from './block-player.ts';

@@ -1,5 +1,5 @@
 /** The script in an essay's `<head>`. It implements all interaction except playing the figures. */
-import { isDeck } from '../../page/settings/deck.ts';
+import { isDeck } from '../../settings/deck.ts';
 import { trackSection } from './track-section.ts';
 import { loadFigures } from './load-figures.ts';
 import { passLanguage } from './pass-language.ts';

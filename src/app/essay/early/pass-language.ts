@@ -1,5 +1,5 @@
 import { isLanguage, SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
-import { saveValue, loadValue } from '../../work/storage/storage.ts';
+import { saveValue, loadValue } from '../../storage/storage.ts';
 
 /**
  * Saves a translated page's language when the reader follows a link into the app, unless they already have a

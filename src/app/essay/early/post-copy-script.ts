@@ -2,7 +2,7 @@
  * The script for the start page of a copy for posts. That copy has no full page, so links to a shared session, the
  * sandbox or the fire drill open an embedded lab that fills the window.
  */
-import { parseRoute } from '../../page/routing/route.ts';
+import { parseRoute } from '../../routing/route.ts';
 import { applyTheme } from './theme.ts';
 
 function openLab(options: Record<string, string>): void {

@@ -1,4 +1,4 @@
-import { withDeck } from '../../page/settings/deck.ts';
+import { withDeck } from '../../settings/deck.ts';
 import { SlideKeys } from '../../ui/dom/clicker.ts';
 
 const root = document.documentElement;

@@ -1,4 +1,4 @@
-import { saveValue, loadValue } from '../../work/storage/storage.ts';
+import { saveValue, loadValue } from '../../storage/storage.ts';
 
 const system = matchMedia('(prefers-color-scheme: dark)');
 const { dataset } = document.documentElement;

@@ -1,4 +1,4 @@
-import { saveValue } from '../../work/storage/storage.ts';
+import { saveValue } from '../../storage/storage.ts';
 
 /** Highlights the current section in the table of contents, and points the language links at that section. */
 export function trackSection(): void {

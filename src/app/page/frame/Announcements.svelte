@@ -4,8 +4,8 @@
 	import { ResultReader } from '../../simulation/session/result-reader.ts';
 	import { altShortcut } from '../../ui/dom/keyboard.ts';
 	import { REGIONS, speech } from '../../ui/dom/speech.svelte.ts';
-	import { isEmbedded } from '../routing/address.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { isEmbedded } from '../../routing/address.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { OUTPUT_DIALOG } from './lazy.ts';
 
 	const app = useApp();

@@ -7,12 +7,12 @@
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import { deferredFlag, deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { viewsFor } from '../../cluster/views/lazy.ts';
-	import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
+	import { COURSE_TITLES } from '../../catalog/site-index.ts';
 	import Lesson from '../../course/lesson/Lesson.svelte';
 	import { PRINT } from '../../course/lesson/lazy.ts';
 	import { WATCH } from '../../course/watch/lazy.ts';
-	import { isDesktop } from '../settings/layout.ts';
-	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
+	import { isDesktop } from '../../settings/layout.ts';
+	import { provideApp, type AppState } from '../../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../../panes/terminal/lazy.ts';
 	import WithSession from '../../simulation/session/WithSession.svelte';
 	import Announcements from './Announcements.svelte';

@@ -3,8 +3,8 @@
 	import type { KeysTexts } from '../../../languages/en/keys.ts';
 	import { hasOptionKey } from '../../ui/dom/keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { isEmbedded } from '../routing/address.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { isEmbedded } from '../../routing/address.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 
 	let { t }: { t: KeysTexts } = $props();
 	const { settings, workspace } = useApp();

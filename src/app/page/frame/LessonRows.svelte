@@ -1,8 +1,8 @@
 <!-- @component One menu row per lesson, grouped by the stages of the course. -->
 <script lang="ts">
-	import { headOf } from '../../course/catalog/site-index.ts';
+	import { headOf } from '../../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 
 	let { role }: { role?: 'menuitem' } = $props();
 	const app = useApp();

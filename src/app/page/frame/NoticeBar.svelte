@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { LIVE, liveClass } from '../../class/live/lazy.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import StorageNotice from './StorageNotice.svelte';
 
 	let { hasLesson }: { hasLesson: boolean } = $props();

@@ -4,7 +4,7 @@
 	import { resultOf } from '../../simulation/session/command-result.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { session, onclose }: { session: Session; onclose: () => void } = $props();
 	const settings = useSettings();

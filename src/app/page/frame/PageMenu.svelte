@@ -3,15 +3,15 @@
 	cluster.
 -->
 <script lang="ts">
-	import { errorsPage } from '../../course/errors/addresses.ts';
+	import { errorsPage } from '../../catalog/errors/addresses.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { homepage } from '../../../../package.json';
 	import { SWARMLAB_VERSION } from '../../../core/world/recording-version.ts';
 	import { LANGUAGE_INFO, LANGUAGES } from '../../../core/locale/languages.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
-	import OwnValues from '../../work/share/OwnValues.svelte';
-	import { saveAsLesson, saveRecording } from '../state/recording-files.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import OwnValues from '../share/OwnValues.svelte';
+	import { saveAsLesson, saveRecording } from '../../state/recording-files.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import LessonRows from './LessonRows.svelte';
 

@@ -6,7 +6,7 @@
 	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import Lesson from '../../course/lesson/Lesson.svelte';
 	import WithSession from '../../simulation/session/WithSession.svelte';
-	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
+	import { provideApp, type AppState } from '../../state/app-state.svelte.ts';
 	import Announcements from './Announcements.svelte';
 	import { followLearner } from './layouts/follow-learner.svelte.ts';
 	import ProjectorLayout from './layouts/ProjectorLayout.svelte';

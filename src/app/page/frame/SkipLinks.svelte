@@ -1,6 +1,6 @@
 <!-- @component Skip links for keyboard users. They come first in the tab order, and are only visible while focused. -->
 <script lang="ts">
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { focusPane } from './shortcuts.ts';
 
 	let { hasLesson }: { hasLesson: boolean } = $props();

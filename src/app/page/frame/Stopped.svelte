@@ -4,10 +4,10 @@
 <script lang="ts">
 	import { canReload } from '../../ui/loading/can-reload.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
-	import type { AppState } from '../state/app-state.svelte.ts';
-	import OwnValues from '../../work/share/OwnValues.svelte';
-	import { saveRecording } from '../state/recording-files.ts';
-	import { recoverSession } from '../state/replay.ts';
+	import type { AppState } from '../../state/app-state.svelte.ts';
+	import OwnValues from '../share/OwnValues.svelte';
+	import { saveRecording } from '../../state/recording-files.ts';
+	import { recoverSession } from '../../state/replay.ts';
 
 	/** With `isOver`, the banner overlays the page instead of pushing it down. */
 	let { app, isOver = false }: { app: AppState; isOver?: boolean } = $props();

@@ -6,10 +6,10 @@
 	import { PROGRESS_FILE } from '../../class/lazy.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { RECORDINGS } from '../../work/saving/lazy.ts';
-	import type { SavedWorld } from '../../work/storage/world-store.ts';
-	import { isEmbedded } from '../routing/address.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
-	import { saveDrillStack, saveRecording, saveRecordingOf } from '../state/recording-files.ts';
+	import type { SavedWorld } from '../../storage/world-store.ts';
+	import { isEmbedded } from '../../routing/address.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { saveDrillStack, saveRecording, saveRecordingOf } from '../../state/recording-files.ts';
 
 	const app = useApp();
 	const { settings, course } = app;

@@ -5,10 +5,10 @@
 	import Logo from '../../ui/icons/Logo.svelte';
 	import { openSearch } from '../../course/search/open-search.ts';
 	import WithSession from '../../simulation/session/WithSession.svelte';
-	import Share from '../../work/share/Share.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
-	import { isTeachersPage } from '../state/visit.svelte.ts';
-	import { classOf } from '../../work/progress/learner.ts';
+	import Share from '../share/Share.svelte';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { isTeachersPage } from '../../state/visit.svelte.ts';
+	import { classOf } from '../../storage/progress/learner.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import { MENUS } from './lazy.ts';
 

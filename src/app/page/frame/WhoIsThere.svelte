@@ -3,9 +3,9 @@
 	the question can't be dismissed.
 -->
 <script lang="ts">
-	import { classOf, type Learner } from '../../work/progress/learner.ts';
-	import { parseRoute } from '../routing/route.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { classOf, type Learner } from '../../storage/progress/learner.ts';
+	import { parseRoute } from '../../routing/route.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 
 	let { learner }: { learner: Learner } = $props();
 	const { settings, router, visit } = useApp();

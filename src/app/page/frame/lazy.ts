@@ -1,15 +1,15 @@
 import type { KeysTexts } from '../../../languages/en/keys.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
-import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
+import { COURSE_TITLES } from '../../catalog/site-index.ts';
 import { lazyModulesFor } from '../../course/lesson/blocks.ts';
 import { INCIDENT } from '../../course/lesson/lazy.ts';
 import { WATCH } from '../../course/watch/lazy.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import type { LazyViews } from '../state/app-context.ts';
+import type { LazyViews } from '../../state/app-context.ts';
 
 /** The home page and the table of contents. */
-export const COURSE_PAGES = new Lazy(() => import('../../course/contents/course-pages.ts'));
+export const COURSE_PAGES = new Lazy(() => import('../contents/course-pages.ts'));
 export const CLASS_PAGES = new Lazy(() => import('../../class/ClassPages.svelte'));
 export const CHEAT_SHEET = new Lazy(() => import('../../course/cheat-sheet/CheatSheet.svelte'));
 export const ERROR_EXAMPLE = new Lazy(() => import('../../errors/Example.svelte'));

@@ -3,7 +3,7 @@ import { diagramOfKey } from '../../../core/lesson/lesson-types.ts';
 import { CLUSTER_VIEWS, viewsFor } from '../../cluster/views/lazy.ts';
 import { openSearch } from '../../course/search/open-search.ts';
 import { altShortcut, hasOptionKey, isComposing, isStepKey, typedCharacter } from '../../ui/dom/keyboard.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import { typingToTerminal } from './typing.ts';
 
 // Maps Alt shortcuts to the panes that they focus. Alt+D, Alt+E, Alt+F and Alt+Space are reserved by the browser or the

@@ -1,5 +1,5 @@
-import type { AppState } from '../state/app-state.svelte.ts';
-import { keepEarlyTerminal } from '../../panes/xterm/early/take-over.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { keepEarlyTerminal } from '../../xterm/early/take-over.ts';
 
 /**
  * Mounts the app and removes the static skeleton of index.html. A prerendered first step (see site/lesson-page.ts)

@@ -1,12 +1,12 @@
 /** Entry point of the projector's window. It has no top bar and no learner, and it stores nothing. */
 import { mount } from 'svelte';
 import { exposePageApi } from '../../api/page-api.ts';
-import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
+import { COURSE_TITLES } from '../../catalog/site-index.ts';
 import { READY_PLANS } from '../../class/ready-plans/plans.ts';
-import { storage } from '../../work/storage/storage.ts';
+import { storage } from '../../storage/storage.ts';
 import { reportLoadFailures } from '../offline/load-failures.ts';
-import { ProjectorSettings } from '../settings/projector-settings.ts';
-import { AppState } from '../state/app-state.svelte.ts';
+import { ProjectorSettings } from '../../settings/projector-settings.ts';
+import { AppState } from '../../state/app-state.svelte.ts';
 import { VIEWS } from './lazy.ts';
 import ProjectorWindow from './ProjectorWindow.svelte';
 import { replaceSkeleton } from './skeleton.ts';

@@ -1,4 +1,4 @@
-import type { AppState } from '../state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 
 /** Keys that are only forwarded to the terminal once typing has begun. At other times, they press buttons or scroll. */
 const CONTINUATION_KEYS: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };

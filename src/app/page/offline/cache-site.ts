@@ -1,7 +1,7 @@
 import type { Language } from '../../../core/locale/languages.ts';
 import { hasOfflineCopy, FILE_LIST_URL, SITE_URL } from '../../ui/loading/can-reload.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
-import { storage } from '../../work/storage/storage.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { storage } from '../../storage/storage.ts';
 import { isHarmlessChange, WrongFileError, type FileList } from './changed-files.ts';
 import { filesToStore } from './file-order.ts';
 import { queueNotice } from './queue-notice.svelte.ts';

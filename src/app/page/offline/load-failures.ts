@@ -1,5 +1,5 @@
 import { onLoadFailure } from '../../ui/loading/retry.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 
 /** Shows a notice whenever a lazy module fails to load. The notice only suggests reloading if a reload would work. */
 export function reportLoadFailures({ notices, settings }: AppState): void {

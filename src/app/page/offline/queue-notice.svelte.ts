@@ -1,5 +1,5 @@
-import type { AppState } from '../state/app-state.svelte.ts';
-import type { Notice } from '../state/notices.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import type { Notice } from '../../state/notices.svelte.ts';
 
 /** Shows a notice whenever no other notice is visible, until the reader uses or dismisses it. */
 export function queueNotice({ notices }: AppState, note: Notice): void {

@@ -1,8 +1,8 @@
 import { lazyModulesFor } from '../../course/lesson/blocks.ts';
 import { LESSON_EXTRAS, PRINT } from '../../course/lesson/lazy.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import { AUTOPLAY } from '../../course/autoplay/lazy.ts';
+import { AUTOPLAY } from '../../simulation/autoplay/lazy.ts';
 
 const CACHE_SITE = new Lazy(() => import('./cache-site.ts'));
 

@@ -1,6 +1,6 @@
 <!-- @component The login prompt for HTTP Basic authentication in the Browser tab. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { WEB_TEXTS } from './texts.ts';
 
 	interface Props {

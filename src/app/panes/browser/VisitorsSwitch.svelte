@@ -5,8 +5,8 @@
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { visitorsSecond } from '../../../core/view/requests/redraw-key.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { WEB_TEXTS } from './texts.ts';
 
 	let { session, site }: { session: Session; site: string } = $props();

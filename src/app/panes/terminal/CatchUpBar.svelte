@@ -1,6 +1,6 @@
 <!-- @component A progress bar for the replay that restores a cluster after a reload. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 
 	let { session }: { session: Session } = $props();

@@ -1,7 +1,7 @@
 <!-- @component Briefly confirms that text was copied from a terminal. -->
 <script lang="ts">
 	import type { Terminals } from '../../simulation/session/terminals.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { terminals }: { terminals: Terminals } = $props();
 	const settings = useSettings();

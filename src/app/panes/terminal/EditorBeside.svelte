@@ -3,10 +3,10 @@
 	in pixels.
 -->
 <script lang="ts">
-	import { EDITOR_PANE } from '../editor/lazy.ts';
+	import { EDITOR_PANE } from '../../editor/lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { saveValue, loadValue } from '../../work/storage/storage.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { saveValue, loadValue } from '../../storage/storage.ts';
 	import Separator from '../../ui/widgets/Separator.svelte';
 
 	let { session, room }: { session: Session; room: number } = $props();

@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { onMount } from 'svelte';
-	import { EarlyTerminal } from '../xterm/early/early-terminal.ts';
-	import type { EarlyScreen } from '../xterm/early/take-over.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { EarlyTerminal } from '../../xterm/early/early-terminal.ts';
+	import type { EarlyScreen } from '../../xterm/early/take-over.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { machine, onend }: { machine: string; onend: () => void } = $props();
 	const settings = useSettings();

@@ -3,7 +3,7 @@
 	import type { MachineMark } from '../../../core/view/machine-mark.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 
 	interface Props {

@@ -3,9 +3,9 @@
 -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { FONT_SIZE } from '../xterm/font.ts';
-	import type { ViewportState, ScrollDirection } from '../xterm/scrolling/viewport-state.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { FONT_SIZE } from '../../xterm/font.ts';
+	import type { ViewportState, ScrollDirection } from '../../xterm/scrolling/viewport-state.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	interface Props {
 		sight: ViewportState;

@@ -4,8 +4,8 @@
 	import { isComposing } from '../../ui/dom/keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { plainQuotes } from '../xterm/punctuation.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { plainQuotes } from '../../xterm/punctuation.ts';
 	import { InputLine } from './input-line.svelte.ts';
 	import TerminalKeys from './TerminalKeys.svelte';
 	import { tokenOffer } from './token-offer.ts';

@@ -1,10 +1,10 @@
 <!-- @component Shows a terminal's saved text after a reload, and accepts typing until the live terminal is ready. -->
 <script lang="ts">
 	import { onMount } from 'svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Preview } from '../../simulation/session/preview.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { EarlyTerminal } from '../xterm/early/early-terminal.ts';
+	import { EarlyTerminal } from '../../xterm/early/early-terminal.ts';
 
 	interface Props {
 		session: Session;

@@ -1,7 +1,7 @@
 <!-- @component A loading indicator for the terminals, shown if starting takes noticeably long. -->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();

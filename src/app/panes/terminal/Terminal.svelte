@@ -4,12 +4,12 @@
 -->
 <script lang="ts">
 	import { getAbortSignal, untrack, type Snippet } from 'svelte';
-	import { TERMINAL } from '../xterm/lazy.ts';
+	import { TERMINAL } from '../../xterm/lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { takeOver } from '../xterm/early/take-over.ts';
-	import { hasTerminalFont, loadTerminalFont } from '../xterm/font.ts';
-	import type { ViewportState } from '../xterm/scrolling/viewport-state.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { takeOver } from '../../xterm/early/take-over.ts';
+	import { hasTerminalFont, loadTerminalFont } from '../../xterm/font.ts';
+	import type { ViewportState } from '../../xterm/scrolling/viewport-state.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { OVERFLOW_CONTROLS } from './lazy.ts';
 	import TerminalOffers from './notes/TerminalOffers.svelte';
 

@@ -4,7 +4,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { markOf } from './marks.ts';
 	import Terminal from './Terminal.svelte';
 	import TerminalNotes from './notes/TerminalNotes.svelte';

@@ -1,6 +1,6 @@
 <!-- @component The keys that a shell needs and that an on-screen keyboard lacks or hides. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	/** `onkey` gets the characters that the key sends to a terminal. */
 	let { onkey }: { onkey: (sent: string) => void } = $props();

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import { chooseFiles } from './add-files.ts';
 

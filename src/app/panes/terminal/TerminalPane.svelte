@@ -1,11 +1,11 @@
 <!-- @component The terminal pane: machine tabs, one or more terminals, and the editor. -->
 <script lang="ts">
-	import { EDITOR_PANE } from '../editor/lazy.ts';
+	import { EDITOR_PANE } from '../../editor/lazy.ts';
 	import { SUGGESTIONS } from '../../tools/sandbox/lazy.ts';
-	import { dropEarlyPage, earlyMachine } from '../xterm/early/take-over.ts';
+	import { dropEarlyPage, earlyMachine } from '../../xterm/early/take-over.ts';
 	import { PANE_NAMES, type PaneName } from '../../simulation/session/pane-names.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Copied from './Copied.svelte';
 	import { fitsEditor } from './fits-editor.ts';
 	import EditorBeside from './EditorBeside.svelte';

@@ -3,7 +3,7 @@
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { PaneName } from '../../simulation/session/pane-names.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import MachineMenu from './MachineMenu.svelte';
 	import { markOf, conditionLabel } from './marks.ts';
 

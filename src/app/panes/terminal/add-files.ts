@@ -1,7 +1,7 @@
-import { FILE_IMPORT } from '../file-import/lazy.ts';
-import { droppedFiles, pickFiles, type PickedFiles } from '../file-import/pick-files.ts';
+import { FILE_IMPORT } from '../../editor/file-import/lazy.ts';
+import { droppedFiles, pickFiles, type PickedFiles } from '../../editor/file-import/pick-files.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 
 /**
  * Imports files that are dropped onto a terminal in `pane`. The terminal's `data-terminal` attribute names the target

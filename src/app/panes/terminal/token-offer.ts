@@ -1,5 +1,5 @@
 import type { PageTexts } from '../../../languages/en/page.ts';
-import type { Token } from '../xterm/tokens.ts';
+import type { Token } from '../../xterm/tokens.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { markOf } from './marks.ts';
 

@@ -22,7 +22,7 @@ export interface Branch {
 	/** The parent branch and the fork point, or undefined for the root branch. */
 	from: (ForkPoint & { id: number }) | undefined;
 	recording: Recording;
-	/** The lesson commands that were clicked in this branch (see course/catalog/step-run.ts). */
+	/** The lesson commands that were clicked in this branch (see app/catalog/step-run.ts). */
 	clicks: Record<string, string>;
 	/** The IDs of the steps that were autoplayed in this branch. Missing in links and in data from older versions. */
 	played?: Record<string, true>;

@@ -1,7 +1,7 @@
 import { screenText } from '../../../core/lesson/export/screen-text.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
-import { withTranslatedNotes } from '../../panes/xterm/translated-notes.ts';
+import { withTranslatedNotes } from '../../xterm/translated-notes.ts';
 import type { Outputs } from './outputs.ts';
 
 /** What a command has printed so far, for showing or speaking outside its terminal. */

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
-import type { Mention, ClusterObject } from '../../panes/xterm/mention.ts';
+import type { Mention, ClusterObject } from '../../xterm/mention.ts';
 
 /**
  * An index of machines, services and tasks by every name or ID that commands print for them. Must be rebuilt when the

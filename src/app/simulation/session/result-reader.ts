@@ -1,5 +1,5 @@
 import type { CommandView, SeenEvent } from '../../../core/view/cluster.ts';
-import type { Settings } from '../../page/settings/settings.svelte.ts';
+import type { Settings } from '../../settings/settings.svelte.ts';
 import type { Speech } from '../../ui/dom/speech.svelte.ts';
 import { resultOf, type CommandResult } from './command-result.ts';
 import type { Session } from './session.svelte.ts';

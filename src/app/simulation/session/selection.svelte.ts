@@ -1,6 +1,6 @@
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import type { Mention, ClusterObject } from '../../panes/xterm/mention.ts';
+import type { Mention, ClusterObject } from '../../xterm/mention.ts';
 import type { Facts } from './facts.svelte.ts';
 import { Headline, headlineAt } from './headline.ts';
 import { mentionsIn, highlightsFor, lastChangeSeq, NameIndex, type Highlights } from './highlights.ts';

@@ -6,7 +6,7 @@ import { isFileInput, type FileLocation } from '../../../core/world/file-inputs.
 import type { SaveFailure } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import type { ScreenAppearance } from '../../panes/xterm/screens.ts';
+import type { ScreenAppearance } from '../../xterm/screens.ts';
 import { reportActivity, watchActivity } from '../../ui/dom/user-activity.ts';
 import { withCancellation } from '../worker-client/cancellation.ts';
 import type { Source, SourceListener } from '../worker-client/source.ts';

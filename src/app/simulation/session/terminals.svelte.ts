@@ -1,9 +1,9 @@
 import type { LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
-import { isForOtherRole, textToInsert, tokenFor, type Token, type Tokens } from '../../panes/xterm/tokens.ts';
-import type { EditedLine } from '../../panes/xterm/edited-line.ts';
-import { mayNeedRepair } from '../../panes/xterm/pasted-prompt.ts';
-import { Screens, type ScreenListener, type ScreenAppearance } from '../../panes/xterm/screens.ts';
+import { isForOtherRole, textToInsert, tokenFor, type Token, type Tokens } from '../../xterm/tokens.ts';
+import type { EditedLine } from '../../xterm/edited-line.ts';
+import { mayNeedRepair } from '../../xterm/pasted-prompt.ts';
+import { Screens, type ScreenListener, type ScreenAppearance } from '../../xterm/screens.ts';
 import { closeColumn, nextColumn, showIn, split, type Columns } from './columns.ts';
 import type { Facts } from './facts.svelte.ts';
 import { Outputs } from './outputs.ts';

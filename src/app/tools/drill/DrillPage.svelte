@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import { DRILL_LIMITS } from '../../../core/drill/limits.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { drillState } from './drill-state.svelte.ts';
 	import { EXAMPLE } from './example.ts';
 	import Results from './Results.svelte';

@@ -1,7 +1,7 @@
 <!-- @component A titled diagram of a test run. It shows a placeholder until a worker has replayed the run. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { PICTURE } from './pictures.ts';
 	import type { ReportTexts } from './texts.ts';

@@ -9,9 +9,9 @@
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { isSuggestion } from '../../../core/drill/patches/suggestion.ts';
 	import type { Finding } from '../../../core/drill/report.ts';
-	import { isEmbedded } from '../../page/routing/address.ts';
-	import { writeRoute } from '../../page/routing/route.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { isEmbedded } from '../../routing/address.ts';
+	import { writeRoute } from '../../routing/route.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import Collapsible from './Collapsible.svelte';
 	import { movedLine } from './moved-line.ts';
 	import Remedy from './Remedy.svelte';

@@ -2,8 +2,8 @@
 <script lang="ts">
 	import { diagramModule } from '../../cluster/diagrams/diagram-table.ts';
 	import DrawingOrText from '../../cluster/diagrams/frame/DrawingOrText.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
 
 	let { name, view, asText }: { name: 'app' | 'rollout'; view: unknown; asText: boolean } = $props();
 	const settings = useSettings();

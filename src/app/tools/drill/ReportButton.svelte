@@ -6,8 +6,8 @@
 	import type { DrillResult } from '../../../core/drill/command.ts';
 	import type { Run } from '../../../core/drill/report.ts';
 	import type { CommandView } from '../../../core/view/cluster.ts';
-	import { isEmbedded } from '../../page/routing/address.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { isEmbedded } from '../../routing/address.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import Results from './Results.svelte';
 	import { verdictOf } from './verdict.ts';

@@ -5,16 +5,16 @@
 	import { eraOf } from '../../../core/era/eras.ts';
 	import { MAX_FILE_LENGTH } from '../../../core/world/file-inputs.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
-	import { stackCompletion } from '../../panes/editor/completion.ts';
-	import { findLookalikes } from '../../panes/editor/lookalikes.ts';
-	import ProblemList from '../../panes/editor/ProblemList.svelte';
-	import { problemsOf } from '../../panes/editor/problems.ts';
-	import { TextEditor } from '../../panes/editor/text-editor.ts';
-	import { provideEditorTexts } from '../../panes/editor/texts.ts';
-	import { readPickedFiles } from '../../panes/file-import/import-files.ts';
-	import { pickFiles } from '../../panes/file-import/pick-files.ts';
+	import { stackCompletion } from '../../editor/completion.ts';
+	import { findLookalikes } from '../../editor/lookalikes.ts';
+	import ProblemList from '../../editor/ProblemList.svelte';
+	import { problemsOf } from '../../editor/problems.ts';
+	import { TextEditor } from '../../editor/text-editor.ts';
+	import { provideEditorTexts } from '../../editor/texts.ts';
+	import { readPickedFiles } from '../../editor/file-import/import-files.ts';
+	import { pickFiles } from '../../editor/file-import/pick-files.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { drillState, SWARM_SIZES } from './drill-state.svelte.ts';
 	import type { ReportTexts } from './texts.ts';
 

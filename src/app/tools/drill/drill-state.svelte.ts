@@ -1,9 +1,9 @@
 import type { CannotDrill } from '../../../core/drill/input.ts';
 import type { Progress, Report } from '../../../core/drill/report.ts';
-import type { ImportedFile } from '../../panes/file-import/read-picked-files.ts';
-import { stackFiles } from '../../panes/file-import/stack-command.ts';
+import type { ImportedFile } from '../../editor/file-import/read-picked-files.ts';
+import { stackFiles } from '../../editor/file-import/stack-command.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
-import { saveValue, loadValue } from '../../work/storage/storage.ts';
+import { saveValue, loadValue } from '../../storage/storage.ts';
 
 /** The cluster sizes that the fire drill offers, as [managers, workers]. */
 export const SWARM_SIZES = [

@@ -1,5 +1,5 @@
 import type { Run } from '../../../core/drill/report.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import type { ReportTexts } from './texts.ts';
 
 /** Opens a test run in a sandbox, seeks to the start of the test, and starts playback. */

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { Recording } from '../../../core/world/recording.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import MachineSettings from './MachineSettings.svelte';
 	import MachinesPreview from './MachinesPreview.svelte';
 	import { openStack, type Stack } from './open-stack.ts';

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { classicShape } from '../../../core/world/cluster-shape.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import ManagerCards from './ManagerCards.svelte';
 	import {

@@ -1,7 +1,7 @@
 <!-- @component A picture of the machines that a sandbox will have. -->
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
 
 	let { managers, workers, formed }: { managers: number; workers: number; formed: boolean } = $props();

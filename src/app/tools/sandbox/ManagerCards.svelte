@@ -1,7 +1,7 @@
 <!-- @component Radio buttons for the number of managers. Each shows how many failures that number tolerates. -->
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { MANAGER_COUNTS } from './start-shape.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
 

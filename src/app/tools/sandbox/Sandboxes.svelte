@@ -3,9 +3,9 @@
 	import { tick } from 'svelte';
 	import { isComposing } from '../../ui/dom/keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import type { SavedWorld } from '../../work/storage/world-store.ts';
+	import type { SavedWorld } from '../../storage/world-store.ts';
 	import Dialog from '../../ui/widgets/Dialog.svelte';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
 

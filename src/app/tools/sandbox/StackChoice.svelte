@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { EXAMPLE_NAMES } from './example-names.ts';
 	import type { Stack } from './open-stack.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';

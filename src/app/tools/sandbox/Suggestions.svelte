@@ -5,7 +5,7 @@
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { EXAMPLE_NAMES } from './example-names.ts';
 	import { openStack, type Stack } from './open-stack.ts';
 	import { hasStacks } from './start-shape.ts';

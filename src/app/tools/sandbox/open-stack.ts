@@ -1,7 +1,7 @@
-import { FILE_IMPORT } from '../../panes/file-import/lazy.ts';
-import { pickFiles } from '../../panes/file-import/pick-files.ts';
+import { FILE_IMPORT } from '../../editor/file-import/lazy.ts';
+import { pickFiles } from '../../editor/file-import/pick-files.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import type { ExampleName } from './example-names.ts';
 import { EXAMPLE_FILES } from './lazy.ts';
 

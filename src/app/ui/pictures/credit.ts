@@ -1,5 +1,5 @@
 import { isLocalAddress } from '../../../classroom/homework-link.ts';
-import { siteAddress } from '../../page/routing/site-address.ts';
+import { siteAddress } from '../../routing/site-address.ts';
 
 /** Returns the site's address if other people can open it. */
 export function publishedAddress(): string | undefined {

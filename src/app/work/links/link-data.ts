@@ -14,7 +14,7 @@ import {
 import { readBranches, type BranchedRecording } from '../../simulation/session/branched-recording.ts';
 import type { SavedBranch, SavedBranches } from '../../simulation/session/branches.svelte.ts';
 import type { TimelineEntry } from '../../simulation/session/timeline.ts';
-import { shortChecksum } from '../storage/checksum.ts';
+import { shortChecksum } from '../../storage/checksum.ts';
 
 /** The decoded contents of a shared link. */
 export interface SharedSession extends BranchedRecording {

@@ -1,6 +1,6 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
-import { siteAddress } from '../../page/routing/site-address.ts';
+import { siteAddress } from '../../routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { HashedRecording } from '../../simulation/worker/protocol.ts';

@@ -8,9 +8,9 @@ import { SIMULATION_NAME } from '../../../core/grading/simulation-name.ts';
 import { commonPrefixLength } from '../../simulation/session/branches.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { packAttempt, unpackAttempts, type SavedAttempt } from '../../../classroom/progress/attempts.ts';
-import { parseStored } from '../storage/storage.ts';
+import { parseStored } from '../../storage/storage.ts';
 import { loadSavedRecording } from '../../../classroom/progress/unpack.ts';
-import type { WorldStore } from '../storage/world-store.ts';
+import type { WorldStore } from '../../storage/world-store.ts';
 
 /**
  * The maximum virtual time to submit after the last input. It's enough to show that input's effect, without including

@@ -1,6 +1,6 @@
 import type { Recording } from '../../../core/world/recording.ts';
 import type { UiState } from './ui-state.ts';
-import type { SavedWorld, WorldStore } from '../storage/world-store.ts';
+import type { SavedWorld, WorldStore } from '../../storage/world-store.ts';
 import { workChecksum } from './work-checksum.ts';
 
 /** The delay between a change and its autosave. */

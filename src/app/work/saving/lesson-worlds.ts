@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { findStep } from '../../course/catalog/find-step.ts';
+import { findStep } from '../../catalog/find-step.ts';
 import { readUiState } from './ui-state.ts';
-import type { WorldStore } from '../storage/world-store.ts';
+import type { WorldStore } from '../../storage/world-store.ts';
 
 export const hasVariants = ({ incident, project }: Lesson): boolean => !!(incident ?? project);
 

@@ -3,14 +3,14 @@ import { assignedSeed, normalizeName } from '../../../core/grading/assignment.ts
 import { loadedFrom } from '../../../core/grading/marks.ts';
 import { integrityOf } from '../../../classroom/progress/checksum.ts';
 import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
-import type { ProgressStore } from '../progress/progress-store.svelte.ts';
-import type { Learner } from '../progress/learner.ts';
+import type { ProgressStore } from '../../storage/progress/progress-store.svelte.ts';
+import type { Learner } from '../../storage/progress/learner.ts';
 import { attemptsIn, readProgressFile, signatureIn } from '../../../classroom/progress/progress-file.ts';
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
-import { noteSeen } from '../progress/seen-solutions.ts';
-import type { PageStorage } from '../storage/storage.ts';
-import type { WorldStore } from '../storage/world-store.ts';
+import { noteSeen } from '../../storage/progress/seen-solutions.ts';
+import type { PageStorage } from '../../storage/storage.ts';
+import type { WorldStore } from '../../storage/world-store.ts';
 import { saveAttempt } from './attempts.ts';
 
 export interface ImportResult {

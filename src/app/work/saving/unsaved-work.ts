@@ -1,5 +1,5 @@
-import type { PageStorage } from '../storage/storage.ts';
-import type { SavedWorld, WorldStore } from '../storage/world-store.ts';
+import type { PageStorage } from '../../storage/storage.ts';
+import type { SavedWorld, WorldStore } from '../../storage/world-store.ts';
 
 /** What will be lost when the page is closed, because the browser's storage didn't take it. */
 export interface UnsavedWork {

@@ -1,6 +1,6 @@
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { SessionUiState } from '../../simulation/session/ui-state.ts';
-import { shortChecksum } from '../storage/checksum.ts';
+import { shortChecksum } from '../../storage/checksum.ts';
 
 /**
  * Returns a short checksum of the learner's actions in a session. Timing, step changes and terminal sizes don't affect

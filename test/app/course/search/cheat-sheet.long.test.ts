@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { entriesOf } from '../../../../src/app/course/cheat-sheet/entries.ts';
-import type { CheatSheet } from '../../../../src/app/course/catalog/cheat-sheet.ts';
-import type { SearchIndex } from '../../../../src/app/course/catalog/search-index.ts';
-import { parseRoute, writeRoute } from '../../../../src/app/page/routing/route.ts';
+import type { CheatSheet } from '../../../../src/app/catalog/cheat-sheet.ts';
+import type { SearchIndex } from '../../../../src/app/catalog/search-index.ts';
+import { parseRoute, writeRoute } from '../../../../src/app/routing/route.ts';
 import { Search } from '../../../../src/app/course/search/search.ts';
 import { cheatSheet as en } from '../../../../src/languages/en/cheat-sheet.ts';
 import { byLanguage, type Language } from '../../../../src/core/locale/languages.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readRecording } from '../../../../src/core/world/recording.ts';
-import { parseRoute, writeRoute } from '../../../../src/app/page/routing/route.ts';
+import { parseRoute, writeRoute } from '../../../../src/app/routing/route.ts';
 import {
 	MANAGER_COUNTS,
 	MAX_WORKERS,

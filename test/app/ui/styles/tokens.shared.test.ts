@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TERMINAL_THEMES } from '../../../../src/app/panes/xterm/theme.ts';
+import { TERMINAL_THEMES } from '../../../../src/app/xterm/theme.ts';
 import { sharedPath } from '../../../harness/reference/shared-path.ts';
 
 const css = readFileSync('src/app/ui/styles/tokens.css', 'utf8');

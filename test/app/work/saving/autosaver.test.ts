@@ -2,11 +2,11 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import type { UiState } from '../../../../src/app/work/saving/ui-state.ts';
 import { Autosaver } from '../../../../src/app/work/saving/autosaver.ts';
-import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
+import { PageStorage } from '../../../../src/app/storage/storage.ts';
 import { loadSavedRecording } from '../../../../src/classroom/progress/unpack.ts';
-import { WorldStore } from '../../../../src/app/work/storage/world-store.ts';
+import { WorldStore } from '../../../../src/app/storage/world-store.ts';
 import type { Input } from '../../../../src/core/world/recording.ts';
-import { TestBox } from '../storage/box.ts';
+import { TestBox } from '../../storage/box.ts';
 
 const EMPTY = sandboxRecording({ managers: 1, workers: 0, formed: true, era: '28.2', seed: 7 });
 let worlds: WorldStore;

@@ -2,8 +2,8 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import { assignmentOf } from '../../../../classroom/class-plan.ts';
-	import type { ReadyPlan } from '../../../course/catalog/ready-plan.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import type { ReadyPlan } from '../../../catalog/ready-plan.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import { showConfirmDialog } from '../../../ui/widgets/confirm-dialog.ts';
 	import { useTexts } from '../../texts.ts';
 	import { dueText } from '../../time-text.ts';

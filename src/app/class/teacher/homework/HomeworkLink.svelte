@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { writePlan } from '../../../../classroom/class-plan.ts';
 	import { isLocalAddress, linkForHome, readSiteAddress } from '../../../../classroom/homework-link.ts';
-	import { siteAddress } from '../../../page/routing/site-address.ts';
+	import { siteAddress } from '../../../routing/site-address.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import ClassLink from '../../links/ClassLink.svelte';
 	import { liveClass } from '../../live/lazy.ts';

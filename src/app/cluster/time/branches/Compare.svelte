@@ -11,7 +11,7 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import Segmented from '../../../ui/widgets/Segmented.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import type { Branch } from '../../../simulation/session/branches.svelte.ts';
 	import { compare, compareVisitors, summarize } from './comparison.ts';

@@ -3,7 +3,7 @@
 	chapter.
 -->
 <script lang="ts">
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';
 	import { download } from '../../../ui/dom/download.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';

@@ -2,7 +2,7 @@
 	@component Lets the learner download their project's files and commands as a ZIP archive, for use on real servers.
 -->
 <script lang="ts">
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';
 	import { saveFolder } from './save-folder.ts';

@@ -3,7 +3,7 @@
 	import type { FileExcerpt } from '../../../../core/lesson/files/change.ts';
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 	import { findLineNumbers } from '../../../../core/lesson/files/find-lines.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { BlockProps } from '../blocks.ts';
 	import FileCard from './FileCard.svelte';
 	import FileChangeCard from './FileChangeCard.svelte';

@@ -4,7 +4,7 @@
 	import type { FileChange } from '../../../../core/lesson/files/change.ts';
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import FileCard from './FileCard.svelte';
 	import { linesOfChange } from './shown-lines.ts';
 	import { watchChange } from './watch-change.svelte.ts';

@@ -1,7 +1,7 @@
 <!-- @component Displays lines of a file or diff. Long lines wrap with a hanging indent. -->
 <script lang="ts">
 	import type { ShownLine } from './shown-lines.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import CodeWords from '../../../ui/widgets/CodeWords.svelte';
 	import { FILE_TEXTS } from './texts.ts';

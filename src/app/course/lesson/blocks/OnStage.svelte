@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 
 	let { children }: { children: Snippet } = $props();
 	const { workspace, lessonNav } = useApp();

@@ -2,8 +2,8 @@
 	@component An interactive figure in a step. It simulates its own cluster, so it can't affect the lesson's cluster.
 -->
 <script lang="ts">
-	import { isRemoteLesson } from '../../../page/routing/remote-lesson.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { isRemoteLesson } from '../../../routing/remote-lesson.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Figure from '../../figure/Figure.svelte';
 	import { FIGURE_TEXTS } from '../../figure/lazy.ts';
 	import type { FigureBlock } from '../../figure/still.ts';

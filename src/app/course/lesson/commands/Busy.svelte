@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { programName } from '../../../simulation/session/program-name.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import Coded from '../../../ui/widgets/Coded.svelte';
 	import { bringIntoView } from '../scrolling.ts';
 	import { stopCommand } from '../../../simulation/session/stop-command.ts';

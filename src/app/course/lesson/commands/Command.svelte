@@ -17,10 +17,10 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { LESSON_EXTRAS, RESULT } from '../lazy.ts';
 	import { useNarrow } from '../narrow.ts';
-	import { clickKey } from '../../catalog/step-run.ts';
+	import { clickKey } from '../../../catalog/step-run.ts';
 	import CodeLines from '../../../ui/widgets/CodeLines.svelte';
 	import OptionalTag from './OptionalTag.svelte';
 

@@ -6,7 +6,7 @@
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import { faultIcon } from '../../../cluster/faults/fault-icon.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import CodeWords from '../../../ui/widgets/CodeWords.svelte';
 	import OptionalTag from './OptionalTag.svelte';
 

@@ -1,6 +1,6 @@
 <!-- @component Marks a card that the step's goals don't need. -->
 <script lang="ts">
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 
 	const settings = useSettings();
 </script>

@@ -1,9 +1,9 @@
 <!-- @component A few lines of a command's output, shown below its card while the terminal is behind the lesson. -->
 <script lang="ts">
 	import type { CommandView } from '../../../../core/view/cluster.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Hanging from '../../../panes/terminal/notes/Hanging.svelte';
-	import { quotesOf } from '../../../panes/xterm/scrolling/quoted-output.ts';
+	import { quotesOf } from '../../../xterm/scrolling/quoted-output.ts';
 	import { resultOf } from '../../../simulation/session/command-result.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { stopCommand } from '../../../simulation/session/stop-command.ts';

@@ -1,6 +1,6 @@
 <!-- @component A table from a command's output. It scrolls sideways, and the names stay in view. -->
 <script lang="ts">
-	import { keyColumns, nameColumn, type Table } from '../../../panes/xterm/scrolling/tables.ts';
+	import { keyColumns, nameColumn, type Table } from '../../../xterm/scrolling/tables.ts';
 
 	interface Props {
 		table: Table;

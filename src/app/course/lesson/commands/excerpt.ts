@@ -1,4 +1,4 @@
-import { tablesOf, widthOf, type Table } from '../../../panes/xterm/scrolling/tables.ts';
+import { tablesOf, widthOf, type Table } from '../../../xterm/scrolling/tables.ts';
 import type { CommandResult } from '../../../simulation/session/command-result.ts';
 
 /** A line of text, or consecutive rows of a table. */

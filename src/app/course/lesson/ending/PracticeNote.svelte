@@ -2,8 +2,8 @@
 	@component A note above a practice challenge or incident, explaining that it doesn't affect the learner's progress.
 -->
 <script lang="ts">
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import { PRACTICE_TEXTS } from '../../catalog/practice-texts.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
+	import { PRACTICE_TEXTS } from '../../../catalog/practice-texts.ts';
 
 	const settings = useSettings();
 </script>

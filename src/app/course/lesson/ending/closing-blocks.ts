@@ -1,6 +1,6 @@
 import type { Block, Step } from '../../../../core/lesson/lesson-types.ts';
-import { closingOf } from '../../catalog/closing.ts';
-import { isAfterGoals } from '../../catalog/visible-blocks.ts';
+import { closingOf } from '../../../catalog/closing.ts';
+import { isAfterGoals } from '../../../catalog/visible-blocks.ts';
 
 /** Returns the blocks that are revealed when a step's goals are reached. */
 export function shownAfterGoals(step: Step): Block[] {

@@ -8,7 +8,7 @@
 	import { summarise, type Spread } from '../../../../core/lesson/experiment/summary.ts';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Segmented from '../../../ui/widgets/Segmented.svelte';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Frame from '../../figure/Frame.svelte';
 	import type { BlockProps } from '../blocks.ts';
 	import OnStage from '../blocks/OnStage.svelte';

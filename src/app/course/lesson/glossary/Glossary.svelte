@@ -1,7 +1,7 @@
 <!-- @component A dialog that lists glossary terms with their definitions and translations. -->
 <script lang="ts">
 	import type { Term } from '../../../../core/lesson/lesson-types.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 
 	interface Props {
 		terms: readonly Term[];

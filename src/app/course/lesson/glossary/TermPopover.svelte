@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { Term } from '../../../../core/lesson/lesson-types.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 
 	interface Props {
 		term: Term;

@@ -3,7 +3,7 @@
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import type { CheckState } from '../../../../core/lesson/run/runner.ts';
 	import ProgressCell from '../../../ui/icons/ProgressCell.svelte';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 
 	interface Props {
 		/** The goal's text, as inline HTML. */

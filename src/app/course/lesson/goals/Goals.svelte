@@ -5,9 +5,9 @@
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Coded from '../../../ui/widgets/Coded.svelte';
-	import { AUTOPLAY } from '../../autoplay/lazy.ts';
+	import { AUTOPLAY } from '../../../simulation/autoplay/lazy.ts';
 	import Goal from './Goal.svelte';
 	import GoalLine from './GoalLine.svelte';
 	import { useNarrow } from '../narrow.ts';

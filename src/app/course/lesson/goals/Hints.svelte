@@ -5,7 +5,7 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import ProgressCell from '../../../ui/icons/ProgressCell.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Command from '../commands/Command.svelte';
 	import FaultCommand from '../commands/FaultCommand.svelte';
 	import { FILE_CARDS } from '../lazy.ts';

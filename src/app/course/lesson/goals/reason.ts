@@ -1,7 +1,7 @@
 import { checksOf, type Lesson } from '../../../../core/lesson/lesson-types.ts';
 import type { CheckResult } from '../../../../core/lesson/expressions/evaluate.ts';
-import { OBSTACLES } from '../../autoplay/lazy.ts';
-import type { LessonNavigator } from '../../../page/state/lesson-navigator.svelte.ts';
+import { OBSTACLES } from '../../../simulation/autoplay/lazy.ts';
+import type { LessonNavigator } from '../../../state/lesson-navigator.svelte.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
 /** Returns a goal's failure message, or '' if the goal is only waiting for time to pass. */

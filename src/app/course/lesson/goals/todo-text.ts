@@ -1,7 +1,7 @@
 import type { Action, Block } from '../../../../core/lesson/lesson-types.ts';
 import type { PageTexts } from '../../../../languages/en/page.ts';
 import { programName } from '../../../simulation/session/program-name.ts';
-import type { Todo } from '../../../page/state/guide.svelte.ts';
+import type { Todo } from '../../../state/guide.svelte.ts';
 
 /** Maximum length of a quoted command. Longer commands are referred to by their program's name. */
 const MAX_COMMAND_LENGTH = 48;

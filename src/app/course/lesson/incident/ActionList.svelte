@@ -1,6 +1,6 @@
 <!-- @component A list of commands, faults and file edits. -->
 <script lang="ts">
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { ActionRow } from './debrief-data.ts';
 	import { incidentTexts } from './texts.ts';
 

@@ -6,7 +6,7 @@
 	import { tick, untrack } from 'svelte';
 	import type { ClueValue } from '../../../../core/lesson/incident/clues.ts';
 	import { eventsOf } from '../../../../core/lesson/incident/events.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';
 	import { actionRowsOf, untouchedUntil } from './debrief-data.ts';

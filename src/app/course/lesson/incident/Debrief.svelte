@@ -7,12 +7,12 @@
 	import { mistakeOf } from '../../../../core/lesson/incident/mistake.ts';
 	import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Input } from '../../../../core/world/recording.ts';
-	import { lessons } from '../../catalog/site-index.ts';
-	import { errorsPage } from '../../errors/addresses.ts';
+	import { lessons } from '../../../catalog/site-index.ts';
+	import { errorsPage } from '../../../catalog/errors/addresses.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import { isEmbedded } from '../../../page/routing/address.ts';
+	import { isEmbedded } from '../../../routing/address.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import Prose from '../Prose.svelte';
 	import { actionRowsOf, learnerActionRows, problemAt, visitorsOf } from './debrief-data.ts';

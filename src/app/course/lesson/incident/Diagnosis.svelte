@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Options from '../questions/Options.svelte';
 	import { bringIntoView } from '../scrolling.ts';

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import { fixTestOf } from './fix-test.svelte.ts';
 	import { incidentTexts } from './texts.ts';
 

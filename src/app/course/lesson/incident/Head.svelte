@@ -1,6 +1,6 @@
 <!-- @component Shows an incident's difficulty and variant number above its title. -->
 <script lang="ts">
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { incidentTexts } from './texts.ts';
 
 	const { settings, lessonNav } = useApp();

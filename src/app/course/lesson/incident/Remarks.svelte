@@ -7,7 +7,7 @@
 	import { escapeText } from '../../../../core/formats/html.ts';
 	import type { Risk } from '../../../../core/lesson/incident/remarks.ts';
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';
 	import Prose from '../Prose.svelte';

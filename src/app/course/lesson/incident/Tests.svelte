@@ -5,7 +5,7 @@
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Goal from '../goals/Goal.svelte';
 	import GoalLine from '../goals/GoalLine.svelte';
 	import { useNarrow } from '../narrow.ts';

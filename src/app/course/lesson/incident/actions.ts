@@ -1,8 +1,8 @@
 import { seedOfOtherCause } from '../../../../core/lesson/incident/variant.ts';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
-import { randomSeed, openedSeeds } from '../../catalog/incidents.ts';
+import { randomSeed, openedSeeds } from '../../../catalog/incidents.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
-import type { AppState } from '../../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
 import { RECORDINGS } from '../../../work/saving/lazy.ts';
 import { askCause } from './ask-cause.ts';
 import { incidentTexts } from './texts.ts';

@@ -1,5 +1,5 @@
-import type { ProgressStore } from '../../../work/progress/progress-store.svelte.ts';
-import { lessons } from '../../catalog/site-index.ts';
+import type { ProgressStore } from '../../../storage/progress/progress-store.svelte.ts';
+import { lessons } from '../../../catalog/site-index.ts';
 
 /**
  * Returns the index of the lesson after which the course continues when an incident ends. Learners who jumped ahead to

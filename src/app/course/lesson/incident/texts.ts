@@ -1,6 +1,6 @@
 import type { IncidentTexts } from '../../../../languages/en/incident.ts';
-import { INCIDENT_TEXTS } from '../../catalog/incidents.ts';
-import type { Settings } from '../../../page/settings/settings.svelte.ts';
+import { INCIDENT_TEXTS } from '../../../catalog/incidents.ts';
+import type { Settings } from '../../../settings/settings.svelte.ts';
 
 /** Returns the UI texts for incidents. Until they've loaded, returns those of the language that the incident opened in. */
 export const incidentTexts = ({ language }: Settings): IncidentTexts =>

@@ -4,15 +4,15 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { classOf, courseOf } from '../../../work/progress/learner.ts';
+	import { classOf, courseOf } from '../../../storage/progress/learner.ts';
 	import { pageTurn } from '../../../ui/dom/clicker.ts';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../../ui/icons/icons.ts';
-	import { lessons } from '../../catalog/site-index.ts';
+	import { lessons } from '../../../catalog/site-index.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
-	import { watchedStep } from '../../../page/routing/route.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
+	import { watchedStep } from '../../../routing/route.ts';
 	import Popover from '../../../ui/widgets/Popover.svelte';
 	import type { EmbedFrame } from '../embed-frame.ts';
 	import { INCIDENT, LESSON_EXTRAS } from '../lazy.ts';

@@ -1,6 +1,6 @@
 <!-- @component The narrow layout's button that switches between the lesson and the terminal. -->
 <script lang="ts">
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useNarrow } from '../narrow.ts';

@@ -1,6 +1,6 @@
 <!-- @component The hexagon that shows a step's state. Skipped steps have a double arrow. -->
 <script lang="ts">
-	import type { CellView } from '../../catalog/overview.ts';
+	import type { CellView } from '../../../catalog/overview.ts';
 	import ProgressCell from '../../../ui/icons/ProgressCell.svelte';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
 

@@ -4,12 +4,12 @@
 -->
 <script lang="ts">
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
-	import type { CellView } from '../../catalog/overview.ts';
+	import type { CellView } from '../../../catalog/overview.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { LESSON_EXTRAS } from '../lazy.ts';
 	import Popover from '../../../ui/widgets/Popover.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Cell from './StepCell.svelte';
 
 	interface Props {

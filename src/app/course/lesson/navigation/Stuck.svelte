@@ -5,10 +5,10 @@
 <script lang="ts">
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../../ui/icons/icons.ts';
-	import { isEmbedded } from '../../../page/routing/address.ts';
+	import { isEmbedded } from '../../../routing/address.ts';
 	import { isUserAction } from '../../../simulation/session/branches.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { giveUp, tryAnother } from '../incident/actions.ts';
 	import { incidentTexts } from '../incident/texts.ts';
 	import { restartAt } from './restart.ts';

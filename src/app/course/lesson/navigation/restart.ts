@@ -1,5 +1,5 @@
 import type { Damage } from '../../../../core/lesson/guide/damage.ts';
-import type { AppState } from '../../../page/state/app-state.svelte.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
 
 /** Restarts the lesson at a step, and shows a notice that lets the learner undo the restart. */
 export async function restartAt(app: AppState, index: number): Promise<void> {

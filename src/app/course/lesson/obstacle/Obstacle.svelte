@@ -6,7 +6,7 @@
 	import ProblemNote from '../../../cluster/explanation/ProblemNote.svelte';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { goBackTo, restartAt } from '../navigation/restart.ts';
 	import { OBSTACLE_TEXTS } from './texts.ts';
 

@@ -1,6 +1,6 @@
 <!-- @component Prints a diagram as it was at the end of a step, with a caption. -->
 <script lang="ts">
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { DiagramSnapshot } from './step-ends.ts';
 
 	let { of }: { of: DiagramSnapshot } = $props();

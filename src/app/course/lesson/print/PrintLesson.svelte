@@ -9,13 +9,13 @@
 	import Logo from '../../../ui/icons/Logo.svelte';
 	import { resultOf } from '../../../simulation/session/command-result.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import PrintFigure from './PrintFigure.svelte';
 	import { pageMargins } from './page-margins.ts';
 	import { printComponentOf } from './blocks.ts';
 	import { numberLinks } from './print-links.ts';
 	import { stepEnds } from './step-ends.ts';
-	import { runsOf } from '../../catalog/step-run.ts';
+	import { runsOf } from '../../../catalog/step-run.ts';
 
 	let { lesson, session }: { lesson: Lesson; session: Session } = $props();
 	const settings = useSettings();

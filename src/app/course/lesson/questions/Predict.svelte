@@ -6,8 +6,8 @@
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import { tick, untrack } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
-	import { isResultRevealed, verdictOf } from '../../../page/state/step-activity.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
+	import { isResultRevealed, verdictOf } from '../../../state/step-activity.ts';
 	import Options from './Options.svelte';
 	import { withStop } from './result-text.ts';
 	import { bringIntoView } from '../scrolling.ts';

@@ -5,7 +5,7 @@
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import { tick } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Options from './Options.svelte';
 	import { bringIntoView } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';

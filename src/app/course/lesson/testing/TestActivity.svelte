@@ -3,7 +3,7 @@
 	quickly.
 -->
 <script lang="ts">
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { TESTING_TEXTS } from './texts.ts';
 

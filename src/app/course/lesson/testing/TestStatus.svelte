@@ -4,10 +4,10 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import { checksOf, formatAction } from '../../../../core/lesson/lesson-types.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { reasonFor } from '../goals/reason.ts';
-	import { stepTestOf } from '../../autoplay/step-test.svelte.ts';
+	import { stepTestOf } from '../../../simulation/autoplay/step-test.svelte.ts';
 	import TestActivity from './TestActivity.svelte';
 	import { TESTING_TEXTS } from './texts.ts';
 

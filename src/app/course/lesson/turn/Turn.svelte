@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 	import { isTurnTaken } from '../../../../core/lesson/turn/turn.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { speech } from '../../../ui/dom/speech.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';

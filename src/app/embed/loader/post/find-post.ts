@@ -4,7 +4,7 @@ import { readPage, type PagePart } from '../../../../post/html/read-page.ts';
 import { planPost } from '../../../../post/plan.ts';
 import type { HintProblem, PostBlock, PostCluster, PostPlan } from '../../../../post/post-types.ts';
 import { isStartOf, pageName, seriesOf, type Series } from '../../../../post/series.ts';
-import { shortChecksum } from '../../../work/storage/checksum.ts';
+import { shortChecksum } from '../../../storage/checksum.ts';
 import type { PostIdentity } from './post-identity.ts';
 
 /** A post, with the elements that it was read from. */

@@ -1,7 +1,7 @@
 // Saves a post's or a series' state in the blog's own localStorage. The panel's frame may be on another origin, where
 // browsers often block storage.
-import { shortChecksum } from '../../../work/storage/checksum.ts';
-import { POST_PREFIX, postKeys } from '../../../work/storage/post-keys.ts';
+import { shortChecksum } from '../../../storage/checksum.ts';
+import { POST_PREFIX, postKeys } from '../../../storage/post-keys.ts';
 
 /**
  * Version of the stored format. Increase it whenever the format changes, and add a migration. Version 2 only adds optional

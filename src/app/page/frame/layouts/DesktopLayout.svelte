@@ -1,6 +1,6 @@
 <!-- @component The layout for large windows, with the lesson to the left of the diagram and the terminal. -->
 <script lang="ts">
-	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import Separator from '../../../ui/widgets/Separator.svelte';
 	import Workbench from './Workbench.svelte';
 	import type { LayoutProps } from './layout-props.ts';

@@ -1,6 +1,6 @@
 <!-- @component Reserves space for the diagram until it has loaded. -->
 <script lang="ts">
-	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 
 	const settings = useSettings();
 </script>

@@ -12,7 +12,8 @@
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { Area } from '../../../work/saving/ui-state.ts';
-	import { useApp } from '../../state/app-state.svelte.ts';
+	import { INCIDENT } from '../../../course/lesson/lazy.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import type { LayoutProps } from './layout-props.ts';
 	import SmallTimeBar from './SmallTimeBar.svelte';
 
@@ -77,7 +78,7 @@
 		<div class="stage">
 			{#if views}
 				{#if isEnlarged && panels?.length}<div class="tabs"><DiagramTabs names={panels} /></div>{/if}
-				<views.Diagrams {session} hasBar={isEnlarged && !panels} {onmachine} />
+				<views.Diagrams {session} Clues={INCIDENT.loaded?.Clues} hasBar={isEnlarged && !panels} {onmachine} />
 				<views.Explanation {session} hasTime={false} isNarrow {canRewind}>
 					{#if !showsTimeBar}<views.TimeButton {session} />{/if}
 					{#if below}

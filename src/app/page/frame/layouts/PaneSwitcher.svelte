@@ -1,6 +1,6 @@
 <!-- @component Switches between the terminal and the diagram in windows that are too short for both. -->
 <script lang="ts">
-	import { useApp } from '../../state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Segmented from '../../../ui/widgets/Segmented.svelte';
 	import type { LayoutProps } from './layout-props.ts';

@@ -1,7 +1,8 @@
 <!-- @component The layout of the projector's window. The terminal gets the whole width, so that tables fit in large type. -->
 <script lang="ts">
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
-	import { useApp } from '../../state/app-state.svelte.ts';
+	import { INCIDENT } from '../../../course/lesson/lazy.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import DiagramPlaceholder from './DiagramPlaceholder.svelte';
 	import type { LayoutProps } from './layout-props.ts';
 
@@ -15,7 +16,7 @@
 		<div class="upper">
 			{#if lesson && !workspace.enlarged}<div class="text">{@render lesson()}</div>{/if}
 			<div class="picture">
-				{#if views}<views.Diagrams {session} isStage />{:else}<DiagramPlaceholder />{/if}
+				{#if views}<views.Diagrams {session} Clues={INCIDENT.loaded?.Clues} isStage />{:else}<DiagramPlaceholder />{/if}
 			</div>
 		</div>
 	{/if}

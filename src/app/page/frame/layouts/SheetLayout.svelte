@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import { useApp } from '../../state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Workbench from './Workbench.svelte';
 	import PaneSwitcher from './PaneSwitcher.svelte';
 	import type { LayoutProps } from './layout-props.ts';

@@ -1,6 +1,6 @@
 <!-- @component The bottom bar on small screens. Shows Undo and "Skip the wait", or the full time bar when expanded. -->
 <script lang="ts">
-	import { useApp } from '../../state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import type { LayoutProps } from './layout-props.ts';
 
 	let { session, views }: Omit<LayoutProps, 'lesson'> = $props();

@@ -1,6 +1,7 @@
 <!-- @component The diagram and its explanation, filling a small screen or half of one. -->
 <script lang="ts">
-	import { useApp } from '../../state/app-state.svelte.ts';
+	import { INCIDENT } from '../../../course/lesson/lazy.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import DiagramPlaceholder from './DiagramPlaceholder.svelte';
 	import type { LayoutProps } from './layout-props.ts';
 
@@ -9,7 +10,7 @@
 </script>
 
 {#if views}
-	<views.Diagrams {session} />
+	<views.Diagrams {session} Clues={INCIDENT.loaded?.Clues} />
 	<div><views.Explanation {session} hasTime={workspace.isOpen('timeline')} /></div>
 {:else}
 	<DiagramPlaceholder />

@@ -5,8 +5,9 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import { deferredFlag } from '../../../ui/dom/next-task.svelte.ts';
-	import { defaultTerminalHeight, MIN_DIAGRAM_HEIGHT } from '../../settings/layout.ts';
-	import { useApp } from '../../state/app-state.svelte.ts';
+	import { defaultTerminalHeight, MIN_DIAGRAM_HEIGHT } from '../../../settings/layout.ts';
+	import { INCIDENT } from '../../../course/lesson/lazy.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Separator from '../../../ui/widgets/Separator.svelte';
 	import DiagramPlaceholder from './DiagramPlaceholder.svelte';
@@ -50,7 +51,7 @@
 		{#if real}
 			{@render real.diagram()}
 		{:else if views}
-			<views.Diagrams {session} isStage />
+			<views.Diagrams {session} Clues={INCIDENT.loaded?.Clues} isStage />
 		{:else}
 			<DiagramPlaceholder />
 		{/if}

@@ -1,9 +1,9 @@
 import { untrack } from 'svelte';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 import { CLUSTER_VIEWS } from '../../../cluster/views/lazy.ts';
-import { quotesOf } from '../../../panes/xterm/scrolling/quoted-output.ts';
-import { isDesktop } from '../../settings/layout.ts';
-import type { AppState } from '../../state/app-state.svelte.ts';
+import { quotesOf } from '../../../xterm/scrolling/quoted-output.ts';
+import { isDesktop } from '../../../settings/layout.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
 
 /** Matches commands that print only progress, so that their result is best seen in the diagram. */
 const PROGRESS_ONLY_COMMAND = /^docker (service (create|scale|update|rollback)|node (update|promote|demote))\b[^;|&]*$/;

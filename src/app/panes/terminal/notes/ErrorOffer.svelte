@@ -1,10 +1,10 @@
 <!-- @component A link to the explanation of the error that a terminal's last command has printed. -->
 <script lang="ts">
 	import { mayPrintErrors, withUntruncatedErrors } from '../../../../core/lesson/errors/command-output.ts';
-	import { errorsPage } from '../../../course/errors/addresses.ts';
-	import { ERRORS } from '../../../course/errors/lazy.ts';
-	import { isProjector } from '../../../page/routing/projector-address.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { errorsPage } from '../../../catalog/errors/addresses.ts';
+	import { ERRORS } from '../../../catalog/errors/lazy.ts';
+	import { isProjector } from '../../../routing/projector-address.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { mayOfferErrors } from './may-offer-errors.ts';

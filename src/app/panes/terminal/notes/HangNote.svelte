@@ -3,7 +3,7 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { programName } from '../../../simulation/session/program-name.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { Hang } from '../../../../core/view/diagnosis/hangs.ts';
 	import Coded from '../../../ui/widgets/Coded.svelte';
 	import { stopCommand } from '../../../simulation/session/stop-command.ts';

@@ -1,6 +1,6 @@
 <!-- @component Explains that a command is waiting because the simulation is paused, and offers a Play button. -->
 <script lang="ts">
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import { programName } from '../../../simulation/session/program-name.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Coded from '../../../ui/widgets/Coded.svelte';

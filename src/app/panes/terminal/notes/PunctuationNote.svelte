@@ -1,10 +1,10 @@
 <!-- @component Explains a copied prompt or a character that the shell doesn't understand, and offers to repair it. -->
 <script lang="ts">
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import { PUNCTUATION } from '../../xterm/lazy.ts';
-	import { mayNeedRepair } from '../../xterm/pasted-prompt.ts';
+	import { PUNCTUATION } from '../../../xterm/lazy.ts';
+	import { mayNeedRepair } from '../../../xterm/pasted-prompt.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();
 	const settings = useSettings();

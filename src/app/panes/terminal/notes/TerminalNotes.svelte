@@ -4,7 +4,7 @@
 <script lang="ts">
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Hanging from './Hanging.svelte';
 	import { markOf, conditionLabel } from '../marks.ts';
 	import { DRILL_REPORT } from '../lazy.ts';

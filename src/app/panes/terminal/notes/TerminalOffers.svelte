@@ -1,7 +1,7 @@
 <!-- @component The buttons below a terminal's last line, which explain its error or insert a join token. -->
 <script lang="ts">
-	import { isEmbedded } from '../../../page/routing/address.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { isEmbedded } from '../../../routing/address.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { ERROR_OFFER } from '../lazy.ts';
 	import { conditionLabel, markOf } from '../marks.ts';

@@ -1,6 +1,6 @@
 import { predictionsOf } from '../../../../core/lesson/lesson-types.ts';
-import type { AppState } from '../../../page/state/app-state.svelte.ts';
-import { verdictOf } from '../../../page/state/step-activity.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
+import { verdictOf } from '../../../state/step-activity.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
 /**

@@ -3,7 +3,7 @@
 	import { showCommand } from '../../../../../core/lesson/script/placeholders.ts';
 	import type { BlockOf } from '../../../../../core/lesson/lesson-types.ts';
 	import type { Session } from '../../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../../settings/settings.svelte.ts';
 
 	interface Props {
 		session: Session;

@@ -4,7 +4,7 @@
 	import { shortPath } from '../../../../../core/lesson/files/file-names.ts';
 	import { solutionOf, type BlockOf, type Lesson } from '../../../../../core/lesson/lesson-types.ts';
 	import { isSameLocation } from '../../../../../core/world/file-inputs.ts';
-	import { useApp } from '../../../../page/state/app-state.svelte.ts';
+	import { useApp } from '../../../../state/app-state.svelte.ts';
 	import FileLines from '../../blocks/FileLines.svelte';
 	import { linesOfChange, linesOfPart } from '../../blocks/shown-lines.ts';
 	import { FILE_TEXTS } from '../../blocks/texts.ts';

@@ -1,6 +1,6 @@
 <!-- @component The print version of a question, with its choices and a blank line for the answer. -->
 <script lang="ts">
-	import { useSettings } from '../../../../page/settings/settings.svelte.ts';
+	import { useSettings } from '../../../../settings/settings.svelte.ts';
 	import { answerKey } from '../../../../../classroom/progress/progress.ts';
 	import type { BlockOf, Step } from '../../../../../core/lesson/lesson-types.ts';
 	import { shownOrder } from '../../../../../core/lesson/questions/shown-order.ts';

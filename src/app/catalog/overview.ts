@@ -1,0 +1,116 @@
+import type { Chapter } from '../../core/lesson/course/course.ts';
+import { inLanguage, type Language } from '../../core/locale/languages.ts';
+import type { Progress } from '../../classroom/progress/progress.ts';
+
+interface Head {
+	title: string;
+	summary: string;
+	minutes: number;
+	steps: { id: string; title: string; challenge: boolean; /** The step's former IDs. */ was?: readonly string[] }[];
+}
+
+/** A lesson's entry in the course listing. */
+export interface CourseLesson {
+	id: string;
+	chapter: Omit<Chapter, 'lessons'> | null;
+	era: string;
+	difficulty?: number;
+	languages: Partial<Record<Language, Head>>;
+}
+
+export interface CellView {
+	id: string;
+	title: string;
+	state: 'todo' | 'here' | 'done' | 'assisted' | 'skipped' | 'challenge';
+}
+
+export interface LessonRow {
+	id: string;
+	title: string;
+	summary: string;
+	minutes: number;
+	cells: CellView[];
+	/** The difficulty level. Only set for incidents. */
+	difficulty?: number;
+	state: 'done' | 'begun' | 'new';
+	/** True if this is the most recently visited lesson and it's still in progress. */
+	here: boolean;
+}
+
+export interface ChapterView {
+	id: string;
+	title: string;
+	/** The chapter's summary, or '' if it has none. */
+	summary: string;
+	era: string;
+	stage: Chapter['stage'];
+	/** The material that the chapter is based on. */
+	source: { title: string; url?: string } | undefined;
+	rows: LessonRow[];
+}
+
+/**
+ * Groups the course's lessons into chapters, and adds the learner's progress to each lesson.
+ * @param progress returns the saved progress of a lesson
+ * @param last ID of the most recently visited lesson, if any
+ */
+export function overview(
+	course: readonly CourseLesson[],
+	language: Language,
+	progress: (lesson: string) => Progress | undefined,
+	last: string | undefined
+): ChapterView[] {
+	const chapters: ChapterView[] = [];
+	for (const lesson of course) {
+		const head = inLanguage(lesson.languages, language);
+		if (!head) continue;
+		const id = lesson.chapter?.id ?? lesson.id;
+		let chapter = chapters.find((candidate) => candidate.id === id);
+		if (!chapter) {
+			const source = lesson.chapter?.source;
+			chapter = {
+				id,
+				title: lesson.chapter?.title[language] ?? head.title,
+				summary: lesson.chapter?.summary?.[language] ?? '',
+				era: lesson.era,
+				stage: lesson.chapter?.stage,
+				source: source && { ...source, title: source.title[language] },
+				rows: []
+			};
+			chapters.push(chapter);
+		}
+		const { difficulty } = lesson;
+		chapter.rows.push({
+			...rowOf(lesson.id, head, progress(lesson.id), last === lesson.id),
+			...(difficulty && { difficulty })
+		});
+	}
+	return chapters;
+}
+
+function rowOf(id: string, head: Head, saved: Progress | undefined, last: boolean): LessonRow {
+	const done = head.steps.filter((step) => saved?.done.includes(step.id)).length;
+	const state =
+		done === head.steps.length ? 'done' : saved && (done > 0 || saved.step !== head.steps[0]?.id) ? 'begun' : 'new';
+	const here = last && state === 'begun';
+	return {
+		id,
+		title: head.title,
+		summary: head.summary,
+		minutes: head.minutes,
+		state,
+		here,
+		cells: head.steps.map((step) => ({ id: step.id, title: step.title, state: cellOf(step, saved, here) }))
+	};
+}
+
+function cellOf(
+	step: { id: string; challenge: boolean },
+	saved: Progress | undefined,
+	here: boolean
+): CellView['state'] {
+	if (here && saved?.step === step.id) return 'here';
+	if (saved?.done.includes(step.id)) return saved.assisted.includes(step.id) ? 'assisted' : 'done';
+	if (saved?.skipped?.includes(step.id)) return 'skipped';
+	return step.challenge ? 'challenge' : 'todo';
+}

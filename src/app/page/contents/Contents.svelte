@@ -1,0 +1,490 @@
+<!--
+	@component The table of contents. It lists stages, chapters and lessons with their progress, and offers to resume the
+	last lesson.
+-->
+<script lang="ts">
+	import LearnerActions from '../../class/learner/LearnerActions.svelte';
+	import { liveClass } from '../../class/live/lazy.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import Logo from '../../ui/icons/Logo.svelte';
+	import Glossary from '../../course/lesson/glossary/Glossary.svelte';
+	import Cell from '../../course/lesson/navigation/StepCell.svelte';
+	import { deferredFlag } from '../../ui/dom/next-task.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { INCIDENT_TEXTS } from '../../catalog/incidents.ts';
+	import { overview, type ChapterView } from '../../catalog/overview.ts';
+	import { loadGlossary } from '../../catalog/site-index.ts';
+	import { suggestLessons } from './suggestions.ts';
+	import { storedWork } from './stored-work.ts';
+	import Credit from './Credit.svelte';
+	import StageMark from './StageMark.svelte';
+	import Surprise from './Surprise.svelte';
+	import { stagesOf, type StageView } from './stages.ts';
+
+	const { settings, workspace, course, saving, lessons, views } = useApp();
+	let classwork = $derived(course.assignment && views.classwork.current);
+	let t = $derived(settings.t.contents);
+	let states = $derived(settings.t.step.state);
+	let saved = $derived(saving.allProgress.all());
+	let last = $derived(lessons.last());
+	let chapters = $derived(overview(course.entries, settings.language, (id) => saved[id], last));
+	let rows = $derived(chapters.flatMap((chapter) => chapter.rows));
+	let left = $derived.by(() => {
+		const row = rows.find(({ here }) => here);
+		const at = row?.cells.findIndex(({ state }) => state === 'here') ?? -1;
+		return row && at >= 0 ? { row, at, cell: row.cells[at]! } : undefined;
+	});
+	let stages = $derived(stagesOf(chapters, settings.language));
+	let { next } = $derived(suggestLessons(stages, last, storedWork(course.entries, saved, saving.worlds)));
+	let isGlossaryOpen = $state(false);
+	// Render the lesson list in a later task, because its hundreds of cells would delay keyboard input.
+	const list = deferredFlag();
+
+	// If the URL is `#/contents/<chapter>`, scroll to that chapter and focus its heading.
+	$effect(() => {
+		if (!list.isDue) return;
+		const [, chapter = ''] = /^#\/contents\/([\w-]+)$/.exec(location.hash) ?? [];
+		const heading = document.getElementById(`chapter-${chapter}`);
+		heading?.scrollIntoView();
+		heading?.focus({ preventScroll: true });
+	});
+
+	const hrefOf = (lesson: string, step = ''): string => `#/lesson/${lesson}${step && `/${step}`}`;
+</script>
+
+{#snippet stageHead(stage: StageView)}
+	{@const isHere = stage.rows.some(({ id }) => id === next?.id)}
+	<StageMark {stage} {isHere} />
+	<h2 id="chapter-{stage.id}" tabindex="-1">
+		{stage.title}
+		{#if stage.chapters.length === 1}<code>Docker {stage.era}</code>{/if}
+	</h2>
+	{#if stage.optional}<span>{settings.t.home.optional}</span>{/if}
+	{#if isHere}<strong>{settings.t.home.here}</strong>{/if}
+{/snippet}
+
+{#snippet chaptersOf(stage: StageView)}
+	{#if stage.summary}<p class="about">{stage.summary}</p>{/if}
+	{#each stage.chapters as chapter, i (chapter.id)}
+		<section>
+			{#if stage.chapters.length > 1}
+				<!-- The first chapter's heading has no ID, because its links point to the stage's heading. -->
+				<h3 id={i > 0 ? `chapter-${chapter.id}` : undefined} tabindex="-1">
+					{chapter.title} <code>Docker {chapter.era}</code>
+				</h3>
+			{/if}
+			{@render lessonsOf(chapter)}
+			<p class="surprise"><Surprise rows={chapter.rows} /></p>
+			<Credit source={chapter.source} />
+		</section>
+	{/each}
+{/snippet}
+
+{#snippet lessonsOf(chapter: ChapterView)}
+	<ol>
+		{#each chapter.rows as row (row.id)}
+			<li class:here={row.id === next?.id}>
+				<a class="title" href={hrefOf(row.id)} title={row.summary}>{row.title}</a>
+				<ol class="cells" aria-label={settings.t.step.progress}>
+					{#each row.cells as cell, i (cell.id)}
+						<li>
+							<a
+								href={hrefOf(row.id, cell.id)}
+								title={cell.title}
+								aria-label="{i + 1}. {cell.title}, {states[cell.state]}"><Cell state={cell.state} /></a
+							>
+						</li>
+					{/each}
+					{#if row.difficulty}
+						<li class="difficulty">{INCIDENT_TEXTS[settings.language].current?.incident.difficulty(row.difficulty)}</li>
+					{/if}
+				</ol>
+				<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>
+				<span class="do">
+					{#if row.here}
+						<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
+					{:else if row.state === 'begun'}
+						<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
+					{:else if row.state === 'done'}
+						<button onclick={() => void lessons.startOver(row.id)}>{t.again}</button>
+					{:else if row.id === next?.id}<a href={hrefOf(row.id)}>{settings.t.home.begin}</a>
+					{/if}
+				</span>
+			</li>
+		{/each}
+	</ol>
+{/snippet}
+
+<main>
+	<div class="side">
+		<Logo size={60} />
+		<h1>{t.title}</h1>
+		<p class="lead">{t.lead}</p>
+		{#if left}
+			<div class="card">
+				<p>{settings.t.resume.goOn}</p>
+				<strong>{left.cell.title}</strong>
+				<p>{t.where(left.row.title, left.at + 1, left.row.cells.length)}</p>
+				<button class="button primary" onclick={() => lessons.resume(left.row.id)}
+					>{t.resume}<Icon name="chevron-right" /></button
+				>
+			</div>
+		{:else if next}
+			<div class="card">
+				<p>{rows.some(({ state }) => state !== 'new') ? t.nextLesson : t.first}</p>
+				<strong>{next.title}</strong>
+				<p>{next.summary}</p>
+				<a class="button primary" href={hrefOf(next.id)}>{t.begin}<Icon name="chevron-right" /></a>
+			</div>
+		{/if}
+		<ul class="ways">
+			<li>
+				<a class="way" href="#/sandbox"><Icon name="sandbox" />{t.sandbox}</a>
+			</li>
+			<li>
+				<button class="way" aria-haspopup="dialog" onclick={() => (isGlossaryOpen = true)}
+					><Icon name="question" />{t.glossary}</button
+				>
+			</li>
+			<li>
+				<button class="way" aria-haspopup="dialog" onclick={() => (workspace.keysOpen = true)}
+					><Icon name="keyboard" />{settings.t.top.keys}</button
+				>
+			</li>
+		</ul>
+		<LearnerActions />
+		<p class="only">{liveClass ? t.live : t.only}</p>
+	</div>
+
+	<div class="course">
+		{#if classwork}<classwork.HandIn />{/if}
+		<ul class="legend" aria-label={t.legend}>
+			{#each ['done', 'assisted', 'skipped', 'here', 'todo', 'challenge'] as const as state (state)}
+				<li><Cell {state} />{t.cells[state]}</li>
+			{/each}
+		</ul>
+		{#each list.isDue ? stages : [] as stage (stage.id)}
+			{#if stage.optional}
+				<details class="stage" open>
+					<summary>{@render stageHead(stage)}<Icon name="chevron-down" /></summary>
+					{@render chaptersOf(stage)}
+				</details>
+			{:else}
+				<div class="stage">
+					<div class="head">{@render stageHead(stage)}</div>
+					{@render chaptersOf(stage)}
+				</div>
+			{/if}
+		{/each}
+	</div>
+</main>
+
+{#if isGlossaryOpen}
+	{#await loadGlossary(settings.language) then terms}
+		<Glossary {terms} title={t.glossary} onclose={() => (isGlossaryOpen = false)} />
+	{/await}
+{/if}
+
+<style>
+	.surprise:has(:global(button)) {
+		margin-top: 0.75rem;
+	}
+
+	.difficulty {
+		align-self: center;
+		margin-left: 0.5rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		white-space: nowrap;
+	}
+
+	main {
+		display: grid;
+		grid-template-columns: 24rem minmax(0, 1fr);
+		flex: 1;
+		min-height: 0;
+	}
+
+	.side {
+		padding: 2.25rem 2rem;
+		overflow: auto;
+		border-right: 1px solid var(--line);
+		background: var(--panel);
+	}
+
+	h1 {
+		margin: 1.75rem 0 0.75rem;
+		font-size: 1.75rem;
+		font-weight: 650;
+		line-height: 1.25;
+		letter-spacing: -0.02em;
+		text-wrap: balance;
+		word-break: keep-all;
+	}
+
+	.lead {
+		color: var(--ink-2);
+		font-size: 0.9375rem;
+		line-height: 1.55;
+	}
+
+	.card {
+		display: grid;
+		gap: 0.25rem;
+		justify-items: start;
+		margin: 1.5rem 0 1.25rem;
+		padding: 1rem;
+		border: 1px solid var(--outline);
+		border-radius: 8px;
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+
+	.card strong {
+		font-size: 1.0625rem;
+		font-weight: 650;
+		line-height: 1.35;
+	}
+
+	.card p {
+		color: var(--ink-2);
+	}
+
+	.card .button {
+		margin-top: 0.625rem;
+	}
+
+	.way {
+		display: inline-flex;
+		align-items: center;
+		gap: 0.625rem;
+		min-height: var(--hit);
+		padding: 0 0.5rem;
+		border-radius: 6px;
+		text-decoration: none;
+	}
+
+	.way:hover {
+		background: var(--hover);
+	}
+
+	.only {
+		margin-top: 1.25rem;
+		color: var(--ink-2);
+		font-size: 0.78125rem;
+	}
+
+	.course {
+		padding: 2rem 3.25rem 3rem;
+		overflow: auto;
+	}
+
+	.course > * {
+		max-width: 60rem;
+	}
+
+	.legend {
+		display: flex;
+		flex-wrap: wrap;
+		gap: 0.25rem 1.25rem;
+		margin-bottom: 1rem;
+		color: var(--ink-2);
+	}
+
+	.legend li {
+		display: flex;
+		align-items: center;
+		gap: 0.375rem;
+	}
+
+	.head,
+	summary {
+		display: flex;
+		align-items: center;
+		gap: 0.75rem;
+		margin-top: 1.75rem;
+		padding-bottom: 0.5rem;
+		border-bottom: 1px solid var(--line);
+		color: var(--ink-2);
+	}
+
+	summary {
+		cursor: pointer;
+	}
+
+	[open] > summary > :global(svg:last-child) {
+		rotate: 180deg;
+	}
+
+	.head strong,
+	summary strong {
+		color: var(--honey-ink);
+		font-weight: 600;
+	}
+
+	h2,
+	h3 {
+		scroll-margin-top: 1rem;
+		color: var(--ink);
+		font-size: 1.125rem;
+		font-weight: 650;
+	}
+
+	h3 {
+		margin: 1.25rem 0 0;
+		font-size: 0.9375rem;
+	}
+
+	:is(h2, h3):focus-visible {
+		outline: none;
+	}
+
+	.about {
+		margin-top: 0.5rem;
+		color: var(--ink-2);
+	}
+
+	code {
+		white-space: nowrap;
+		margin-left: 0.375rem;
+		padding: 0.1875rem 0.5rem;
+		border-radius: 3px;
+		background: var(--sunk);
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		font-weight: 400;
+	}
+
+	section > ol {
+		padding-top: 0.375rem;
+	}
+
+	section > ol > li {
+		position: relative;
+		display: grid;
+		/* Use the same column widths in every row, so that the step cells line up. */
+		grid-template-columns: minmax(12rem, 1fr) minmax(0, 18rem) 4.5rem 5rem;
+		align-items: center;
+		gap: 0.25rem 1rem;
+		min-height: 2.125rem;
+		margin: 0 -0.75rem;
+		padding: 0 0.75rem;
+		border-radius: 6px;
+	}
+
+	section > ol > li:hover {
+		background: var(--hover);
+	}
+
+	.here {
+		background: var(--honey-soft);
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+
+	.title {
+		padding: 0.3125rem 0;
+		font-size: 0.9375rem;
+		text-decoration: none;
+	}
+
+	.title:hover {
+		text-decoration: underline;
+	}
+
+	.here .title,
+	.here .do {
+		font-weight: 650;
+	}
+
+	.cells {
+		display: flex;
+		flex-wrap: wrap;
+	}
+
+	.cells a {
+		display: grid;
+		place-items: center;
+		width: 1.125rem;
+		height: 1.75rem;
+		border-radius: 4px;
+	}
+
+	.minutes {
+		color: var(--ink-2);
+		text-align: right;
+	}
+
+	.do {
+		text-align: right;
+	}
+
+	.do :is(a, button) {
+		display: inline-flex;
+		align-items: center;
+		text-decoration: none;
+		min-height: 1.75rem;
+		padding: 0 0.25rem;
+		border-radius: 4px;
+	}
+
+	.do :is(a, button):hover {
+		text-decoration: underline;
+	}
+
+	@media (max-width: 1199.98px) {
+		main {
+			grid-template-columns: 19rem minmax(0, 1fr);
+		}
+
+		.side {
+			padding: 1.75rem 1.5rem;
+		}
+
+		.course {
+			padding: 1.5rem 2rem 2.5rem;
+		}
+
+		section > ol > li {
+			grid-template-columns: minmax(0, 1fr) 4.5rem 5rem;
+		}
+
+		.cells {
+			order: 1;
+			grid-column: 1 / -1;
+			padding-bottom: 0.25rem;
+		}
+	}
+
+	@media (max-width: 899.98px) {
+		main {
+			display: block;
+			overflow: auto;
+		}
+
+		.side {
+			border-right: 0;
+			border-bottom: 1px solid var(--line);
+		}
+
+		.course {
+			padding: 1.25rem 1.25rem 2.5rem;
+			overflow: visible;
+		}
+
+		.way {
+			min-height: 2.75rem;
+		}
+	}
+
+	@media (max-width: 479.98px) {
+		section > ol > li {
+			grid-template-columns: minmax(0, 1fr) auto auto;
+			gap: 0.125rem 0.75rem;
+			padding-block: 0.375rem;
+		}
+
+		.cells a {
+			width: 1.5rem;
+			height: 2rem;
+		}
+	}
+</style>

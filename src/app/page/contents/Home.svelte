@@ -1,0 +1,291 @@
+<!--
+	@component The start page, with the course outline, a tour of a swarm and a link to the sandbox. Returning learners also
+	see their unfinished work and a practice suggestion.
+-->
+<script lang="ts">
+	import { MediaQuery } from 'svelte/reactivity';
+	import { errorsPage } from '../../catalog/errors/addresses.ts';
+	import { liveClass } from '../../class/live/lazy.ts';
+	import { overview } from '../../catalog/overview.ts';
+	import { PRACTICE_TEXTS } from '../../catalog/practice-texts.ts';
+	import { PRACTICE_STEP, writeRoute } from '../../routing/route.ts';
+	import { ESSAYS, headOf } from '../../catalog/site-index.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import Logo from '../../ui/icons/Logo.svelte';
+	import { openSearch } from '../../course/search/open-search.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { suggestLessons } from './suggestions.ts';
+	import Demo from './demo/Demo.svelte';
+	import { chooseReview } from './review.ts';
+	import Route from './Route.svelte';
+	import { stagesOf } from './stages.ts';
+	import { storedWork } from './stored-work.ts';
+
+	/** Maximum number of other unfinished lessons to list. */
+	const MAX_OTHERS = 3;
+
+	const app = useApp();
+	const { settings, saving, lessons } = app;
+	let t = $derived(settings.t.home);
+	let last = $derived(lessons.last());
+	let saved = $derived(saving.allProgress.all());
+	let chapters = $derived(overview(app.course.entries, settings.language, (id) => saved[id], last));
+	let stages = $derived(stagesOf(chapters, settings.language));
+	let works = $derived(storedWork(app.course.entries, saved, saving.worlds));
+	let { goOn, next, others = [], following } = $derived(suggestLessons(stages, last, works));
+	let practice = $derived(PRACTICE_TEXTS[settings.language]);
+	/** The current time. It's refreshed when the tab's visibility changes, because a tab can stay open overnight. */
+	let now = $state(Date.now());
+	let review = $derived(chooseReview(app.course.entries, works, now));
+	let sandbox = $derived(saving.worlds.of('')[0]);
+	let classwork = $derived(app.course.assignment && app.views.classwork.current);
+	const oneColumn = new MediaQuery('(max-width: 999.98px)');
+	/** In a single column, newcomers see the tour first. Everybody else has work to continue. */
+	let isTourFirst = $derived(oneColumn.current && !goOn && !app.course.assignment);
+</script>
+
+<svelte:document onvisibilitychange={() => (now = Date.now())} />
+
+{#snippet essays()}
+	{#each ESSAYS?.[settings.language] ?? [] as { page, title, minutes } (page)}
+		<p class="essay">{t.ratherRead}<a class="jump" href={page}>{title}</a>{t.essay(minutes)}</p>
+	{/each}
+{/snippet}
+
+{#snippet tour()}<Demo lesson={goOn ? undefined : next?.id} />{/snippet}
+
+<main class:tour-first={isTourFirst}>
+	<header>
+		<Logo size={44} />
+		<div>
+			<h1>{settings.t.contents.title}</h1>
+			<p>{settings.t.contents.lead}</p>
+			{#if !isTourFirst}{@render essays()}{/if}
+		</div>
+	</header>
+
+	{#if isTourFirst}<div>{@render tour()}{@render essays()}</div>{/if}
+
+	<div class="learn">
+		{#if classwork}<classwork.HandIn />{/if}
+		{#if goOn}
+			<section class="card current" aria-labelledby="home-go-on">
+				<div>
+					<p>{goOn.resumed ? settings.t.resume.goOn : settings.t.contents.nextLesson}</p>
+					<h2 id="home-go-on">{goOn.resumed ? goOn.title : goOn.in}</h2>
+					{#if goOn.resumed}
+						{@const entry = app.course.entries.find(({ id }) => id === goOn.lesson)}
+						{@const where = settings.t.contents.where(goOn.in, goOn.step, goOn.of)}
+						<p>{entry?.difficulty ? practice.incident : entry?.isProject ? practice.project(where) : where}</p>
+					{/if}
+				</div>
+				{#if goOn.resumed}
+					<button class="button primary" onclick={() => lessons.resume(goOn.lesson)}
+						>{settings.t.contents.resume}<Icon name="chevron-right" /></button
+					>
+				{:else}
+					<a class="button primary" href="#/lesson/{goOn.lesson}">{t.begin}<Icon name="chevron-right" /></a>
+				{/if}
+				{#if others.length > 0}
+					<p class="more">
+						{practice.alsoOpen}
+						{#each others.slice(0, MAX_OTHERS) as { id, title } (id)}<a class="jump" href="#/lesson/{id}">{title}</a
+							>{/each}
+					</p>
+				{/if}
+				{#if following}<p class="more">
+						{practice.next}<a class="jump" href="#/lesson/{following.id}">{following.title}</a>
+					</p>{/if}
+			</section>
+		{:else if !next && stages.length > 0}<p class="card current">{t.finished}</p>{/if}
+		{#if review}
+			{@const { kind, entry, topic, why } = review}
+			<section class="card" aria-labelledby="home-practice">
+				<div>
+					<p>{practice.title}</p>
+					<h2 id="home-practice">
+						{headOf(entry, settings.language).steps.findLast(({ challenge }) => challenge)?.title}
+					</h2>
+					<p>{practice.what[kind](headOf(topic, settings.language).title)} {why && practice.why[why]}</p>
+				</div>
+				<a
+					class="button"
+					href={writeRoute({ page: 'lesson', lesson: entry.id, step: kind === 'incident' ? '' : PRACTICE_STEP })}
+					>{practice.start}<Icon name="chevron-right" /></a
+				>
+			</section>
+		{/if}
+		<Route {stages} {next} hasStart={!goOn} />
+	</div>
+
+	<div class="try">
+		{#if !isTourFirst}{@render tour()}{/if}
+		<section class="card" aria-labelledby="home-sandbox">
+			<div>
+				<p>{t.sandboxFor}</p>
+				<h2 id="home-sandbox">{t.sandbox}</h2>
+				<p>{t.sandboxLead}</p>
+			</div>
+			<p class="foot">
+				{#if sandbox}
+					<button class="button" onclick={() => app.go({ page: 'sandbox', world: sandbox.id })}
+						>{t.sandboxResume}<Icon name="chevron-right" /></button
+					>
+				{/if}
+				<a class="button" class:ghost={sandbox} href="#/sandbox"
+					>{t.sandboxOpen}{#if !sandbox}<Icon name="chevron-right" />{/if}</a
+				>
+			</p>
+		</section>
+		<p class="ways">
+			<button class="button" onclick={() => void openSearch(app)}
+				><Icon name="search" />{settings.t.search.field}</button
+			>
+			<a class="button ghost" href="#/contents"><Icon name="list" />{t.all}</a>
+			<a class="button ghost" href="#/cheat-sheet"><Icon name="sheet" />{settings.t.top.cheatSheet}</a>
+			<a class="button ghost" href={errorsPage(settings.language)}><Icon name="question" />{settings.t.top.errors}</a>
+			<a class="button ghost" href="#/drill"><Icon name="bolt" />{settings.t.top.drill}</a>
+			{#if app.course.learner}
+				{@const texts = settings.t.learner}
+				<a class="button ghost" href="#/class/learners"
+					><Icon name="again" />{texts.as(app.course.learner.name, '')} {texts.switch}</a
+				>
+			{/if}
+		</p>
+		<p class="only">{settings.t.contents[liveClass ? 'live' : 'only']}</p>
+	</div>
+</main>
+
+<style>
+	main {
+		display: grid;
+		grid-template: auto 1fr / minmax(22rem, 1fr) minmax(0, 1.75fr);
+		align-content: start;
+		gap: 1.25rem clamp(1.5rem, 3vw, 3rem);
+		flex: 1;
+		min-height: 0;
+		overflow: auto;
+		padding: 1.75rem max(2rem, 50% - 41rem) 2rem;
+		color: var(--ink-2);
+		font-size: 0.875rem;
+	}
+
+	header {
+		display: flex;
+		gap: 1rem;
+	}
+
+	.try {
+		grid-area: 1 / 2 / span 2;
+	}
+
+	h1,
+	h2 {
+		color: var(--ink);
+		font-weight: 650;
+	}
+
+	h1 {
+		font-size: 1.5rem;
+		line-height: 1.25;
+		letter-spacing: -0.02em;
+		word-break: keep-all;
+	}
+
+	header p,
+	.essay {
+		max-width: 42rem;
+		margin-top: 0.375rem;
+		font-size: 0.9375rem;
+	}
+
+	.essay a {
+		color: var(--ink);
+		font-weight: 600;
+	}
+
+	.card {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		justify-content: space-between;
+		gap: 0.75rem 1rem;
+		margin-bottom: 1.25rem;
+		padding: 1rem 1.25rem;
+		border: 1px solid var(--line-2);
+		border-radius: 8px;
+		background: var(--panel);
+	}
+
+	.card.current {
+		border-color: var(--outline);
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+
+	.card > div {
+		flex: 1 1 14rem;
+	}
+
+	.card h2 {
+		margin: 0.125rem 0 0.25rem;
+		font-size: 1.0625rem;
+		line-height: 1.35;
+	}
+
+	.more {
+		width: 100%;
+	}
+
+	.more,
+	.foot,
+	.ways {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.5rem 0.875rem;
+	}
+
+	.only {
+		margin-top: 1rem;
+		font-size: 0.78125rem;
+	}
+
+	@media (max-width: 999.98px) {
+		main {
+			grid-template: none / minmax(0, 1fr);
+			gap: 1.25rem;
+			padding: 1.5rem max(1.25rem, 50% - 21rem) 2rem;
+		}
+
+		.try {
+			grid-area: auto;
+		}
+	}
+
+	@media (max-width: 479.98px) {
+		header {
+			flex-direction: column;
+			gap: 0.75rem;
+		}
+
+		/* The tour's diagram and buttons have to fit on a phone's first screen. */
+		.tour-first {
+			gap: 0.75rem;
+			padding: 0.75rem 0.75rem 2rem;
+		}
+
+		.tour-first header > :global(svg) {
+			display: none;
+		}
+
+		.tour-first h1 {
+			font-size: 1.125rem;
+			text-wrap: balance;
+		}
+
+		.tour-first header p {
+			margin-top: 0.25rem;
+			font-size: 0.875rem;
+		}
+	}
+</style>

@@ -1,0 +1,211 @@
+<!--
+	@component The start page's tour: a short film in which the visitor can pull the plug on two machines. It begins as a
+	still, loads once it's visible and the page is idle, and pauses while it's off screen. With reduced motion, it only
+	goes on when the visitor presses its button.
+-->
+<script lang="ts">
+	import { untrack } from 'svelte';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { loadData } from '../../../catalog/site-index.ts';
+	import { stillFile, type TourStill } from './still.ts';
+	import { DEMO_TEXTS } from './texts.ts';
+	import { LIVE, Tour } from './tour.svelte.ts';
+
+	/** `lesson` is the ID of the lesson to offer next to the tour's button. */
+	let { lesson }: { lesson: string | undefined } = $props();
+	/** Delay before loading the film, so that users who navigate away immediately don't download it. */
+	const WAIT_MS = 800;
+
+	const settings = useSettings();
+	let t = $derived(DEMO_TEXTS[settings.language]);
+	const { connection } = navigator as { connection?: { saveData?: boolean } };
+	const isMotionReduced = matchMedia('(prefers-reduced-motion: reduce)').matches;
+	const tour = new Tour(!isMotionReduced, isMotionReduced);
+	let player = $derived(tour.player);
+	let isDue = $state(settings.asText);
+	/** True once the visitor has used the tour. From then on, screen readers announce the captions. */
+	let isUsed = $state(false);
+	let isInView = $state(false);
+	let visibility = $state<DocumentVisibilityState>();
+	let isSeen = $derived(isInView && visibility === 'visible');
+	let still = $state.raw<TourStill>();
+	let plug = $derived(player ? player.hold?.choices[0] : t.pull);
+	let isLast = $derived(player !== undefined && player.index === player.film.shots.length - 1);
+
+	$effect(() => {
+		const { language } = settings;
+		if (player) return;
+		// Without the still, the frame stays empty until the film has loaded.
+		loadData<TourStill>(stillFile(language)).then(
+			(loaded) => language === settings.language && (still = loaded),
+			() => {}
+		);
+	});
+
+	$effect(() => {
+		if (!isSeen || isDue || connection?.saveData) return;
+		// eslint-disable-next-line compat/compat -- Safari gets the timer
+		const whenIdle = window.requestIdleCallback ?? setTimeout;
+		const timer = setTimeout(() => whenIdle(() => (isDue = true)), WAIT_MS);
+		return () => clearTimeout(timer);
+	});
+
+	$effect(() => void (isDue && tour.load(settings.language)));
+	$effect(() => {
+		const isNowSeen = isSeen;
+		untrack(() => tour.setSeen(isNowSeen));
+	});
+	$effect(() => () => tour.close());
+
+	function watch(element: Element): () => void {
+		const observer = new IntersectionObserver((entries) => (isInView = entries.at(-1)!.intersectionRatio >= 0.4), {
+			threshold: 0.4
+		});
+		observer.observe(element);
+		return () => observer.disconnect();
+	}
+
+	function press(): void {
+		isDue = true;
+		void tour.load(settings.language);
+		tour.press();
+	}
+</script>
+
+<svelte:document bind:visibilityState={visibility} />
+
+<!-- Only the keys that are pressed within the tour step through it, because PageDown also scrolls the page. -->
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<figure
+	class="demo"
+	aria-label={t.title}
+	data-shot={player?.index}
+	data-playing={player?.isPlaying ?? false}
+	onfocusin={() => (isUsed = true)}
+	onkeydown={(event) => player && LIVE.loaded!.handleFilmKey(event, player)}
+	{@attach watch}
+>
+	<div class="picture">
+		{#if player}
+			{@const { Screen } = LIVE.loaded!}
+			<Screen
+				scene={player.scene}
+				language={settings.language}
+				rate={player.isPlaying ? player.speed : 0}
+				asText={settings.asText}
+				rows={0}
+				isAnnounced={isUsed}
+			/>
+		{:else if still}
+			<!-- eslint-disable svelte/no-at-html-tags -- our own components, which escape all text -->
+			{@html still.styles}
+			{#each Object.entries(still.screens) as [form, html] (form)}<div class="still {form}">{@html html}</div>{/each}
+		{/if}
+	</div>
+	<div class="actions">
+		<button class="button" class:primary={plug} onclick={press}>
+			<Icon name={plug ? 'power' : isLast ? 'again' : 'chevron-right'} />{plug ?? (isLast ? t.again : t.next)}
+		</button>
+		{#if lesson}<a class="button" class:primary={isLast} href="#/lesson/{lesson}">{t.firstLesson}</a>{/if}
+	</div>
+	<div class="controls">
+		{#if player}
+			{@const { Controls } = LIVE.loaded!}
+			<Controls {player} />
+		{/if}
+	</div>
+</figure>
+
+<style>
+	figure {
+		--caption-size: 1.0625rem;
+
+		container: tour / inline-size;
+		margin: 0 0 1rem;
+		overflow: hidden;
+		border: 1px solid var(--line-2);
+		border-radius: 8px;
+		background: var(--panel);
+		color: var(--ink);
+	}
+
+	/* Fixed heights prevent a layout shift when the still or the film loads. Keep still.ts in sync. */
+	.picture {
+		height: 24.5rem;
+		background: var(--paper);
+		font-size: 0.8125rem;
+	}
+
+	.still {
+		display: none;
+		height: 100%;
+	}
+
+	.still :global([data-diagram] > *) {
+		justify-self: center;
+	}
+
+	.wide {
+		display: block;
+	}
+
+	.actions {
+		display: flex;
+		justify-content: center;
+		gap: 0.5rem;
+		padding: 0.5rem;
+	}
+
+	.actions > * {
+		flex: 0 1 11rem;
+		justify-content: center;
+		min-height: 2.75rem;
+		font-size: 0.9375rem;
+	}
+
+	.controls {
+		display: grid;
+		min-height: calc(max(var(--hit), 2.75rem) + 0.5rem + 1px);
+	}
+
+	@container tour (width < 798px) {
+		.wide {
+			display: none;
+		}
+
+		.medium {
+			display: block;
+		}
+	}
+
+	@container tour (width < 576px) {
+		.controls {
+			min-height: calc(2 * var(--hit) + 0.5rem + 1px);
+		}
+	}
+
+	@container tour (width < 570px) {
+		.medium {
+			display: none;
+		}
+
+		.narrow {
+			display: block;
+		}
+	}
+
+	@container tour (width < 480px) {
+		.picture {
+			--caption-size: 0.9375rem;
+
+			height: 22.25rem;
+		}
+	}
+
+	@container tour (width < 362px) {
+		.narrow :global([data-diagram]) {
+			zoom: 0.92;
+		}
+	}
+</style>

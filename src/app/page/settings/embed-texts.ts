@@ -1,6 +1,0 @@
-import type { EmbedTexts } from '../../../languages/en/embed.ts';
-import { byLanguage } from '../../../core/locale/languages.ts';
-
-const FILES = import.meta.glob<EmbedTexts>('../../../languages/*/embed.ts', { eager: true, import: 'embed' });
-
-export const EMBED_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/embed.ts`]!);

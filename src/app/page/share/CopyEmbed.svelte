@@ -1,0 +1,72 @@
+<!--
+	@component The Share menu's row for copying the HTML that embeds the current lesson or sandbox (see
+	docs/embedding.md).
+-->
+<script lang="ts">
+	import { examplePostPage } from '../../../common/example-post.ts';
+	import { copyText } from '../../ui/dom/copy-text.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { fittingLink, MAX_LINK_LENGTH } from '../../work/links/make-link.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { embedCode } from './embed-code.ts';
+	import { SHARE_TEXTS } from '../../work/links/texts.ts';
+	import type { RowProps } from './row-props.ts';
+
+	let { session }: RowProps = $props();
+	const { settings, router, lessonNav } = useApp();
+	let t = $derived(SHARE_TEXTS[settings.language].copyEmbed);
+	const lesson = router.route.page === 'lesson' ? lessonNav.lesson?.id : undefined;
+	let code = $state('');
+	/** The part of the sandbox that didn't fit into the embed code, if any. */
+	let lack = $state<'branches' | 'session' | undefined>();
+	let isCopied = $state<boolean | undefined>();
+	// Build the code when the menu opens, because Safari only allows copying right after a click.
+	const made = make();
+
+	async function make(): Promise<void> {
+		let link = '';
+		if (lesson === undefined) {
+			const fitting = await session
+				.call('moment')
+				.then((moment) => fittingLink(session, moment))
+				.catch(() => undefined);
+			// Limit the length, because the link becomes part of the iframe's URL, and servers only accept about 8,000
+			// characters.
+			if (fitting && fitting.link.length <= MAX_LINK_LENGTH) link = fitting.link;
+			lack = link === '' ? 'session' : fitting?.leftOut ? 'branches' : undefined;
+		}
+		code = embedCode(document.baseURI, lesson, session.shape, link);
+	}
+
+	async function copy(): Promise<void> {
+		await made;
+		isCopied = await copyText(code);
+	}
+</script>
+
+<button class="row" onclick={() => void copy()}><Icon name="copy" />{t.copy}</button>
+<p role="status">{isCopied ? t.copied : isCopied === false ? t.notCopied : t.help}</p>
+{#if isCopied === false}
+	<input readonly value={code} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
+{/if}
+{#if lack}<p>{SHARE_TEXTS[settings.language].embedLacks[lack]}</p>{/if}
+<a class="row" href={examplePostPage(settings.language)} target="_blank" rel="noopener"
+	><Icon name="play" />{t.example}</a
+>
+
+<style>
+	p {
+		padding: 0.25rem 0.625rem;
+		color: var(--ink-2);
+	}
+
+	input {
+		width: 100%;
+		min-height: var(--hit);
+		padding: 0 0.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+		color: var(--ink);
+	}
+</style>

@@ -1,0 +1,30 @@
+<!-- @component The contents of the Share menu, which are loaded when it first opens. -->
+<script lang="ts">
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import OwnValues from './OwnValues.svelte';
+	import type { RowProps } from './row-props.ts';
+	import { SHARE_ROWS } from './share-rows.ts';
+
+	let { session, close }: RowProps = $props();
+	const app = useApp();
+</script>
+
+<div class="share">
+	<OwnValues {app} />
+	{#each SHARE_ROWS as { isOffered, Row } (Row)}
+		{#if isOffered?.(app) ?? true}<section><Row {session} {close} /></section>{/if}
+	{/each}
+</div>
+
+<style>
+	.share {
+		display: grid;
+		width: min(20rem, calc(100vw - 2rem));
+	}
+
+	section + section {
+		margin-top: 0.375rem;
+		padding-top: 0.375rem;
+		border-top: 1px solid var(--line);
+	}
+</style>

@@ -1,0 +1,228 @@
+import type { EraId } from '../../core/era/era.ts';
+import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
+import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
+import type { SeenEvent } from '../../core/view/cluster.ts';
+import type { Recording } from '../../core/world/recording.ts';
+import { AUTOPLAY } from '../simulation/autoplay/lazy.ts';
+import type { Session } from '../simulation/session/session.svelte.ts';
+import { PRACTICE_STEP } from '../routing/route.ts';
+import { Guide } from './guide.svelte.ts';
+import type { Router } from './router.svelte.ts';
+import type { Workspace } from './workspace.svelte.ts';
+
+/** Callbacks for navigation between a lesson's steps. */
+export interface NavigationListener {
+	/** Called when the learner requests a different step. */
+	leaves(): void;
+	/**
+	 * Called before `steps` are autoplayed.
+	 * @returns whether the learner agrees, or undefined if no confirmation is needed
+	 */
+	skips?(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined;
+	/** Called when navigation to the requested step has finished. */
+	arrived(): void;
+	/** Called when `steps` are reset so that they can be done again. */
+	reopened(lesson: Lesson, steps: readonly string[]): void;
+	/** Called when the cluster had to be restarted because a skipped step couldn't be finished. */
+	restarted(): void;
+}
+
+/** A lesson's film, which is shown instead of a session. Implemented in course/watch. */
+export interface Watching {
+	readonly playback: Pick<Session['playback'], 'play' | 'pause' | 'setSpeed'>;
+	/** The virtual time of the cluster that's shown, in ms. */
+	readonly now: number;
+	/** Called with the events that the film has just passed. */
+	onEvents: (events: readonly SeenEvent[]) => void;
+	/** Returns the command and the output that are shown, if they're that machine's. */
+	screen(machine: string | undefined): string;
+	snapshot(): unknown;
+	/** Returns the recording of the cluster that's shown, unless the film couldn't be made. */
+	recording(): Recording | undefined;
+	goTo(index: number): void;
+	/** Ends the film, and makes the cluster that's shown the learner's. */
+	takeOver(): Promise<void>;
+	/** Ends the film, and leaves it to the caller to start the learner's session. */
+	release(): void;
+	close(): void;
+}
+
+/** Holds the open lesson and navigates between its steps. */
+export class LessonNavigator {
+	lesson = $state.raw<Lesson | undefined>();
+	/** The lesson's session. The same object is reused for the next lesson. */
+	session = $state.raw<Session | undefined>();
+	/** The index of the displayed step. */
+	step = $state(0);
+	/** True while a skipped step's commands are being autoplayed. */
+	isSkipping = $state(false);
+	/** Set while the lesson's film is shown instead of its session. */
+	watch = $state.raw<Watching | undefined>();
+	/** The ID of the request for help whose cluster the teacher has opened. That session isn't saved. */
+	helpRequest = $state<string | undefined>();
+	/** The index of the step that the learner has requested. */
+	targetStep = 0;
+	/** The learner's progress through the current step. */
+	readonly guide = new Guide(this);
+	/** False for a real swarm, which supports neither rewinding nor autoplay. */
+	readonly isSimulated: boolean = true;
+	private isNavigating = false;
+
+	constructor(
+		private readonly router: Pick<Router, 'route' | 'write'>,
+		protected readonly workspace: Pick<Workspace, 'diagram'>,
+		private readonly listener: NavigationListener
+	) {}
+
+	/** True in a practice session, which is separate from the learner's progress and saved sessions. */
+	get isPractice(): boolean {
+		return !!this.session?.notes.practice.since;
+	}
+
+	/** The running cluster's Docker version if it differs from the lesson's, otherwise undefined. */
+	get otherEra(): EraId | undefined {
+		const { lesson } = this;
+		const initial = this.session?.initial?.recording;
+		return this.isSimulated && initial?.lesson === lesson?.id && initial?.era !== lesson?.era
+			? initial?.era
+			: undefined;
+	}
+
+	/**
+	 * Navigates to a step. Unfinished steps before it are autoplayed, and count as skipped. A call during navigation
+	 * changes the target.
+	 * @param isOfferDeclined true to leave the current step without running the actions that it offers
+	 */
+	async goToStep(index: number, isOfferDeclined = false): Promise<void> {
+		const { lesson, session } = this;
+		if (!lesson?.steps[index] || !session) return;
+		if (this.watch) return this.watch.goTo(index);
+		this.targetStep = index;
+		if (this.isNavigating || session.phase === 'starting') return;
+		this.isNavigating = true;
+		if (index !== this.step) this.listener.leaves();
+		const isOpen = (): boolean => this.lesson?.id === lesson.id && this.session === session;
+		try {
+			// Before finishing a step, wait for any pending Undo and return to the present.
+			if (session.time.isChanging) await session.time.branchIfInPast();
+			if (session.facts.pastView) await session.time.toNow();
+			let agreed = this.step;
+			while (isOpen() && this.step !== this.targetStep) {
+				const confirmation =
+					this.targetStep > agreed && this.listener.skips?.(lesson, this.stepsToPlay(lesson, session));
+				agreed = this.targetStep;
+				if (confirmation) {
+					if (!(await confirmation) && isOpen()) this.showStep((this.targetStep = this.step), 'replace');
+					continue;
+				}
+				const { isDone, undone, offered } = this.guide;
+				const isDeclined = isOfferDeclined && this.targetStep === index;
+				const runsOffer = offered.length > 0 && !isDeclined;
+				this.isSkipping = this.targetStep > this.step && (!isDone || undone.length > 0 || runsOffer);
+				if (this.targetStep < this.step) {
+					this.showStep(this.targetStep, 'push');
+					continue;
+				}
+				const playing = await AUTOPLAY.request().catch(() => undefined);
+				if (!playing || !isOpen()) return;
+				if (await playing.finishStep(session, lesson, this.step, isDeclined)) this.showStep(this.step + 1, 'push');
+				else if (isOpen()) {
+					await this.restart(this.targetStep);
+					this.listener.restarted();
+				}
+			}
+		} finally {
+			this.isNavigating = this.isSkipping = false;
+		}
+		if (isOpen()) this.listener.arrived();
+	}
+
+	/** Returns the unfinished steps from the current step up to, but excluding, the requested one. */
+	private stepsToPlay({ steps }: Lesson, { facts }: Session): Step[] {
+		return steps.filter((_, i) => i >= this.step && i < this.targetStep && !facts.presentLesson?.steps[i]?.done);
+	}
+
+	/**
+	 * Restarts the lesson and autoplays the steps before `index`. The remaining steps are reset.
+	 * @param era the Docker version, by default the lesson's
+	 */
+	async playTo(index: number, era?: EraId): Promise<void> {
+		const { lesson, session } = this;
+		if (!lesson || !session) return;
+		this.watch?.release();
+		const again = lesson.steps.slice(index).map(({ id }) => id);
+		for (const step of again) session.notes.resetStep(step);
+		if (!this.isPractice) this.listener.reopened(lesson, again);
+		await this.startAt(lesson, session, index, era);
+	}
+
+	/**
+	 * Like `playTo`, but keeps the cluster's Docker version and preserves the learner's work as a branch.
+	 * @returns a function that switches back to that branch, if one was made
+	 */
+	async restart(index: number): Promise<(() => Promise<void>) | undefined> {
+		const { lesson, session, step } = this;
+		if (!lesson || !session) return undefined;
+		const { time, notes } = session;
+		const { branches } = time;
+		// Branches must share a seed, so a shared session with a different seed can't be preserved.
+		const isKept = this.isSimulated && session.isTouched && session.initial?.recording.seed === lesson.seed;
+		const present = isKept ? await time.present() : undefined;
+		const { current, others } = branches;
+		const savedNotes = notes.serialize();
+		const playing = this.playTo(index, this.otherEra);
+		if (present) {
+			// Restore the branches, which the restart has cleared.
+			Object.assign(branches, { current, others });
+			branches.begin({ t: 0, seq: 0 }, branches.leave(present));
+		}
+		await playing;
+		const left = present && branches.others.find(({ id }) => id === current.id);
+		if (!left) return undefined;
+		return async () => {
+			if (!branches.others.includes(left)) return;
+			await time.switchTo(left);
+			notes.deserialize(savedNotes);
+			this.targetStep = step;
+			this.showStep(step, 'replace');
+		};
+	}
+
+	/** Like `playTo`, but keeps the learner's answers. Used when a lesson is opened. */
+	async startAt(lesson: Lesson, session: Session, index: number, era = lesson.era): Promise<void> {
+		this.step = this.targetStep = index;
+		for (const step of lesson.steps.slice(0, index)) session.notes.played[step.id] = true;
+		await session.start({ ...lessonRecording(lesson), era }, { lesson, step: index });
+		if (this.lesson?.id !== lesson.id || session.initial?.recording.lesson !== lesson.id) return;
+		this.showStep(index, 'replace');
+		if (index > 0) await (await AUTOPLAY.request()).restoreEnvironment(session, lesson, index);
+		if (this.targetStep !== this.step) await this.goToStep(this.targetStep);
+	}
+
+	/**
+	 * Shows a step without autoplaying anything.
+	 * @param entry how to update the browser's history. Omit it if the URL is already correct.
+	 */
+	showStep(index: number, entry?: 'push' | 'replace'): void {
+		const { lesson, workspace, router } = this;
+		const step = lesson?.steps[index];
+		if (!lesson || !step) return;
+		workspace.diagram.enterStep(step.view !== undefined);
+		this.step = index;
+		this.guide.enter();
+		this.session?.enterStep(index);
+		// Leave the URL alone if the learner has navigated to another page in the meantime, or if it names a request.
+		if (!entry || this.helpRequest || router.route.page !== 'lesson') return;
+		const id = this.isPractice ? PRACTICE_STEP : step.id;
+		router.write({ page: 'lesson', lesson: lesson.id, step: id }, entry);
+	}
+
+	/** Replaces the open lesson with its author's edited version, and restarts it at the current step. */
+	async applyEdit(lesson: Lesson): Promise<void> {
+		const open = this.lesson;
+		if (open?.id !== lesson.id || open.language !== lesson.language) return;
+		const step = lesson.steps.findIndex(({ id }) => id === open.steps[this.step]?.id);
+		this.lesson = lesson;
+		await this.playTo(Math.max(0, step));
+	}
+}

@@ -1,0 +1,81 @@
+import type { StepFacts } from '../../core/lesson/guide/learner-actions.ts';
+import type { Obstacle } from '../../core/lesson/guide/obstacle.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { OBSTACLES } from '../simulation/autoplay/lazy.ts';
+import type { Session } from '../simulation/session/session.svelte.ts';
+
+export interface LessonPosition {
+	readonly lesson: Lesson | undefined;
+	readonly session: Session | undefined;
+	readonly step: number;
+	readonly isSimulated: boolean;
+}
+
+/** Returns the session's present state, and subscribes the caller to its changes. */
+export function presentFacts({ facts }: Session): Session['facts']['present'] & Pick<StepFacts, 'lessonState'> {
+	return { ...facts.present, lessonState: facts.presentLesson };
+}
+
+/** The interval at which an idle cluster is diagnosed, in virtual ms. */
+const RECHECK_MS = 2000;
+
+/** Tracks what keeps the learner from finishing the current step, and whether waiting would help. */
+export class StepHelp {
+	/** True if the step's test has failed on the cluster as it is now. */
+	hasFailedTest = $state(false);
+
+	constructor(private readonly position: LessonPosition) {}
+
+	/** Undefined until the learner has done something in a simulated cluster. */
+	private readonly context = $derived.by(() => {
+		const { lesson, session, step, isSimulated } = this.position;
+		if (!lesson || !session || !isSimulated || lesson.incident || session.preview) return undefined;
+		const facts = { ...presentFacts(session), events: session.facts.past.events };
+		const obstacles = facts.timeline.commands + facts.timeline.faults > 0 && OBSTACLES.current;
+		if (!obstacles) return undefined;
+		return { session, obstacles, forecasts: obstacles.forecastsOf(session), where: [lesson, step, facts] as const };
+	});
+	private readonly isUnderWay = $derived.by(() => this.position.session?.playback.status.waits?.isUnderWay ?? false);
+	private readonly doubtsAt = $derived(this.context?.obstacles.doubtsAt(...this.context.where, this.isUnderWay));
+	private readonly key = $derived.by(() => {
+		const { context } = this;
+		return this.doubtsAt === undefined ? undefined : context?.obstacles.lookAheadKey(...context.where);
+	});
+	private readonly isDue = $derived(this.doubtsAt !== undefined && this.now >= this.doubtsAt);
+	private readonly helpsUntil = $derived(
+		this.key === undefined ? undefined : this.context?.forecasts.helpsUntil(this.key)
+	);
+
+	/** True if a look-ahead has shown that waiting brings the open goal closer. */
+	readonly isWorthWaiting = $derived(Number.isFinite(this.helpsUntil) && this.now < this.helpsUntil!);
+	/** True if a look-ahead has shown that waiting doesn't bring the open goal any closer. */
+	readonly isInVain = $derived(this.helpsUntil !== undefined && this.now >= this.helpsUntil);
+	private readonly isStuck = $derived(this.isInVain || this.hasFailedTest);
+	/** Virtual time in steps of RECHECK_MS. It reruns the diagnosis, since some problems only count after a while. */
+	private readonly period = $derived(Math.floor(this.now / RECHECK_MS));
+	private readonly diagnosis = $derived.by(() => {
+		const { context, isStuck, period } = this;
+		if (!context) return undefined;
+		const { obstacles, forecasts, where } = context;
+		const needsRuns = !forecasts.runs && obstacles.needsRuns(...where, isStuck);
+		return { period, needsRuns, obstacle: obstacles.obstacleIn(...where, forecasts.runs, isStuck) };
+	});
+	private readonly needsRuns = $derived(this.diagnosis?.needsRuns ?? false);
+	readonly obstacle = $derived<Obstacle | undefined>(this.diagnosis?.obstacle);
+	/** True if the learner has broken something that the step is about. */
+	readonly isBlocked = $derived(this.obstacle?.kind === 'blocking');
+
+	/** True if the learner ran one of this step's commands in the step before it. */
+	readonly hasRunAhead = $derived(this.context?.obstacles.firstEarlyAction(...this.context.where) !== undefined);
+
+	/** Starts the forecasts that `obstacle` and `isInVain` are waiting for. Call this in an effect. */
+	requestForecasts(): void {
+		const forecasts = this.context?.forecasts;
+		if (this.needsRuns) forecasts?.runSolutions();
+		if (this.isDue && this.key !== undefined && !this.isBlocked) forecasts?.lookAhead(this.key);
+	}
+
+	private get now(): number {
+		return this.position.session?.playback.status.now ?? 0;
+	}
+}

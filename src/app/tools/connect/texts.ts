@@ -1,6 +1,0 @@
-import type { ConnectTexts } from '../../../languages/en/connect.ts';
-import type { Language } from '../../../core/locale/languages.ts';
-
-const TEXTS = import.meta.glob<ConnectTexts>('../../../languages/*/connect.ts', { eager: true, import: 'connect' });
-
-export const textsIn = (language: Language): ConnectTexts => TEXTS[`../../../languages/${language}/connect.ts`]!;
