@@ -4,14 +4,14 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { savedEditions } from '../site/editions.ts';
 
-/** Saves the current edition of each changed lesson in the `editions` folder, and returns those lessons' IDs. */
+/** Saves the current edition of each changed lesson in `lessons/editions`, and returns those lessons' IDs. */
 export function saveEditions(lessons: readonly Lesson[]): string[] {
 	const changed = lessons
 		.filter(({ language }) => language === SOURCE_LANGUAGE)
 		.filter((lesson) => !savedEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
 	for (const lesson of changed) {
 		const archived: ArchivedEdition = { version: 1, name: editionName(lesson), edition: editionOf(lesson) };
-		appendFileSync(`editions/${lesson.id}.jsonl`, `${JSON.stringify(archived)}\n`);
+		appendFileSync(`lessons/editions/${lesson.id}.jsonl`, `${JSON.stringify(archived)}\n`);
 	}
 	return changed.map(({ id }) => id);
 }

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { CACHE } from './cache.mjs';
 import { fingerprint, PROJECT, TOOLS } from './fingerprint.mjs';
 
-const SOURCES = ['src', 'lessons', 'editions', 'public', 'LICENSE', 'vite.config.ts', ...TOOLS];
+const SOURCES = ['src', 'lessons', 'public', 'LICENSE', 'vite.config.ts', ...TOOLS];
 
 /**
  * Records which sources a site was built from. Create the stamp before building, so that an edit during the build

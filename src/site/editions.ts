@@ -9,7 +9,7 @@ let files: Map<string, Uint8Array> | undefined;
 
 /** Returns the edition history of the built-in lessons: one JSONL file per lesson, with one line per edition. */
 export function editionFiles(): Map<string, Uint8Array> {
-	const [packed, folder] = [inPackage('editions.br'), inProject('editions')];
+	const [packed, folder] = [inPackage('editions.br'), inProject('lessons/editions')];
 	return (files ??= existsSync(packed)
 		? unpackFiles(readFileSync(packed))
 		: new Map(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name))])));

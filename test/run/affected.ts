@@ -10,21 +10,22 @@ export const PACKAGE_FILES =
 	/^(?:package\.json|src\/build\/package\/|src\/cli\/swarmlab\.mjs|test\/cli\/installed\.ts)/;
 
 /** Returns the ID of the lesson, incident or essay that a file belongs to. */
-export const lessonOf = (path: string): string | undefined => /^lessons\/(?!errors\/)([^/]+)\//.exec(path)?.[1];
+export const lessonOf = (path: string): string | undefined =>
+	/^lessons\/(?!errors\/|editions\/)([^/]+)\//.exec(path)?.[1];
 
 /** Pairs of patterns: if a changed file matches the first, the test files that match the second run. */
 const RULES: readonly (readonly [changed: RegExp, tests: RegExp])[] = [
 	[/^(?!lessons\/.*\/).*\.md$/, /^test\/docs\./],
 	[/^docs\/lessons\/|^lessons\/README/, /^test\/lessons\/manual\./],
 	[/^lessons\/errors\//, /^test\/errors\//],
-	[
-		/^(?:lessons|editions)\//,
-		/^test\/(?:lessons\/(?:content\/[\w-]+|editions|incidents\/incidents)|promises\/steps)\.test/
-	],
+	[/^lessons\//, /^test\/(?:lessons\/(?:content\/[\w-]+|editions|incidents\/incidents)|promises\/steps)\.test/],
 	[/^lessons\/[^/]+\.yaml$/, /^test\/lessons\/(?:lessons|own-images)\.test/],
 	[/^lessons\/how-swarm-works\//, /^test\/lessons\/essay\./],
 	[/^lessons\/incident-/, /^test\/lessons\/incidents\/(?:incidents|test-alone)\./],
-	[/^lessons\/(?!incident-|errors\/|how-swarm-works\/).*\//, /^test\/lessons\/(?:lessons|goals\/attempts)\.long/],
+	[
+		/^lessons\/(?!incident-|errors\/|editions\/|how-swarm-works\/).*\//,
+		/^test\/lessons\/(?:lessons|goals\/attempts)\.long/
+	],
 	[/^\.github\/|^\.ci\//, /^test\/(?:cli\/(?:release|workflows)|run\/suites)\./],
 	[/^src\/languages\//, /^test\/languages\/[\w-]+\.test/],
 	// Only a build and a browser show whether components work together.

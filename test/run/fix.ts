@@ -37,7 +37,7 @@ else console.log("docs/api-routes.md wasn't checked. That needs `npm run test:da
 try {
 	const { COURSE, courseLesson } = await import('../lessons/course.ts');
 	for (const id of saveEditions(COURSE.files.map(courseLesson)))
-		console.log(`Added an edition to editions/${id}.jsonl`);
+		console.log(`Added an edition to lessons/editions/${id}.jsonl`);
 	const outdated = [...COURSE.files, ...COURSE.essays].flatMap((file) =>
 		(courseLesson(file).misfits ?? []).map(({ line, problem }) => `${file.shown}:${line}: ${problem}`)
 	);

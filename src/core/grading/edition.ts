@@ -15,7 +15,7 @@ import { sha256Hex } from '../formats/sha256.ts';
 import { escapeText } from '../formats/html.ts';
 
 /**
- * The parts of a lesson that affect grading, without text and diagrams. Editions are stored in the `editions` folder,
+ * The parts of a lesson that affect grading, without text and diagrams. Editions are stored in `lessons/editions`,
  * so a change to this format needs a new `version` and a migration.
  */
 export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'missingImages' | 'goalFiles'> {

@@ -55,8 +55,7 @@ function keepFirstChapter(lessons: string): void {
 const site = useSite(() => {
 	for (const name of ['src', 'lessons', 'public', 'package.json', 'vite.config.ts'])
 		cpSync(name, join(project, name), { recursive: true });
-	for (const name of ['node_modules', 'editions', 'LICENSE', 'tsconfig.base.json'])
-		symlinkSync(resolve(name), join(project, name));
+	for (const name of ['node_modules', 'LICENSE', 'tsconfig.base.json']) symlinkSync(resolve(name), join(project, name));
 	addLanguage(join(project, 'src/languages'));
 	if (!IS_FULL) keepFirstChapter(join(project, 'lessons'));
 	execFileSync('npx', ['vite', 'build', '--logLevel', 'error', '--sourcemap', 'false'], {

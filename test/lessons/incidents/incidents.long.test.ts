@@ -41,7 +41,9 @@ test.each(chosen(incidents()))(
 test.each(chosen(incidents()))(
 	"$id, begun in its first edition, opens and can be finished with the debrief's commands",
 	async ({ id, languages: [written] }) => {
-		const { edition } = JSON.parse(readFileSync(`editions/${id}.jsonl`, 'utf8').split('\n')[0]!) as ArchivedEdition;
+		const { edition } = JSON.parse(
+			readFileSync(`lessons/editions/${id}.jsonl`, 'utf8').split('\n')[0]!
+		) as ArchivedEdition;
 		const begun = new LessonPlay(variantOf(restoreLesson(edition, written!), 2));
 		begun.begin();
 		const recording = readRecording(JSON.stringify(begun.world.recording()));

@@ -129,7 +129,8 @@ test.each([
 test("the lessons don't use images that are known to be unmaintained", () => {
 	const files = readdirSync('lessons', { recursive: true, encoding: 'utf8' })
 		.map((name) => `lessons/${name}`)
-		.filter((path) => statSync(path).isFile())
+		// Editions archive what earlier releases used.
+		.filter((path) => statSync(path).isFile() && !path.startsWith('lessons/editions'))
 		.concat('Dockerfile', 'docs/publishing.md');
 	console.log(`${files.length} files`);
 	expect(files.filter((path) => /traefik:v3\.6|registry:2|nginx:1\.2\d/.test(readFileSync(path, 'utf8')))).toEqual([]);
