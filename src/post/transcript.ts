@@ -1,5 +1,4 @@
 // Splits a code block into commands, their output, and comments.
-import { commandLines } from './continuation.ts';
 import { isCertainOutput, isKnownCommand, isLikelyOutput } from './line-kinds.ts';
 import { lineStart } from './post-limits.ts';
 import {
@@ -10,6 +9,7 @@ import {
 	innerPromptInput,
 	type PromptedLine
 } from './prompts.ts';
+import { commandLines } from './shell-scanner.ts';
 
 export interface TranscriptCommand extends PromptedLine {
 	type: 'command';

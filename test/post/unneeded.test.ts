@@ -76,6 +76,7 @@ test.each(
 test.each<[string, string | undefined, string[]?]>([
 	['yum install -y docker && dokcer ps', 'dokcer ps'],
 	['mkdir a && setenforce 0 && cd a', 'mkdir a && cd a'],
+	['setenforce 0 && echo $((1 + 2)) > a', 'echo $((1 + 2)) > a'],
 	['setenforce 0 || exit 1', 'true || exit 1'],
 	['apt install -y docker.io nfs-common', 'apt-get install -y nfs-common'],
 	['apt install docker-ce', 'systemctl start docker', ['systemctl stop docker']],

@@ -1,4 +1,5 @@
-// Splits a command line into its pipelines, without the size of the full bash parser.
+// Groups a command line's tokens into pipelines.
+import { ShellScanner } from '../shell-scanner.ts';
 
 export interface Pipeline {
 	/** The keywords and brackets before the pipeline, such as `do `. */
@@ -10,51 +11,42 @@ export interface Pipeline {
 	commands: string[][];
 }
 
-const TOKEN = /\\[^]|\$\(|&&|\|\||[<>]&|&>|[^]/g;
 const OPENING = /^(?:\s|\\\n|\(|(?:do|then|else|if|\{)(?=\s))*/;
-const HEREDOC = /(?<!<)<<-? ?["'\\]?[A-Za-z_]/;
+const OPERATOR = /^(?:&&|\|\||[;&)])$/;
 
 /** Returns the pipelines, and the body of a here-document that follows them. */
-export function splitChain(line: string): { pipelines: Pipeline[]; heredoc: string } {
+export function splitChain(code: string): { pipelines: Pipeline[]; heredoc: string } {
+	const scanner = new ShellScanner();
 	const pipelines: Pipeline[] = [];
-	const closers: string[] = [];
 	let commands = [['']];
 	let text = '';
-	let isComment = false;
-	let hasHeredoc = false;
+	let wasInWord = false;
 	const finish = (operator: string): void => {
 		const opening = OPENING.exec(text)![0];
 		pipelines.push({ opening, text: text.slice(opening.length), operator, commands: commands.map(ownWords) });
 		[text, commands] = ['', [['']]];
 	};
-	for (const { 0: token, index } of line.matchAll(TOKEN)) {
+	const add = (token: string): void => {
 		const words = commands.at(-1)!;
-		const closer = closers.at(-1);
-		isComment = isComment ? token !== '\n' : !closer && token === '#' && words.at(-1) === '';
-		if (isComment) continue;
-		if (!closer && token === '\n' && (hasHeredoc || HEREDOC.test(text))) {
-			finish('');
-			return { pipelines, heredoc: line.slice(index) };
-		}
-		if (
-			!closer &&
-			(/^(?:&&|\|\||[;&)])$/.test(token) ||
-				(token === '\n' && words.some((word) => !/^(?:do|then|else|\{|)$/.test(word))))
-		) {
-			hasHeredoc ||= HEREDOC.test(text);
-			finish(token);
-			continue;
-		}
+		const isInside = wasInWord && scanner.isInWord;
+		const isOutside = !wasInWord && !scanner.isInWord;
+		wasInWord = scanner.isInWord;
+		const endsCommand =
+			token === '\n' && !scanner.hasBackslash && words.some((word) => !/^(?:do|then|else|\{|)$/.test(word));
+		if (isOutside && (endsCommand || OPERATOR.test(token))) return finish(token);
 		text += token;
-		if (token === closer) closers.pop();
-		else if (token === '$(' && closer !== "'") closers.push(')');
-		else if (/^["'`]$/.test(token) && (!closer || closer === ')')) closers.push(token);
-		if (!closer && token === '|') commands.push(['']);
-		else if (!closer && /^(?:\s|\\\n|\()$/.test(token)) words.push('');
-		else if (!/^["']$/.test(token) || (closer && closers.length > 0)) words.push(words.pop()! + token);
+		if (isOutside && token === '|') commands.push(['']);
+		else if (isOutside && /^(?:\s+|\\|\()$/.test(token)) words.push('');
+		else if (isInside || !/^["']$/.test(token)) words.push(words.pop()! + token);
+	};
+	const lines = code.split('\n');
+	while (lines.length > 0) {
+		for (const token of scanner.tokens(lines.shift()!)) add(token);
+		if (scanner.isInHeredoc && !scanner.isInWord) break;
+		if (lines.length > 0) add('\n');
 	}
 	finish('');
-	return { pipelines, heredoc: '' };
+	return { pipelines, heredoc: ['', ...lines].join('\n') };
 }
 
 function ownWords(written: string[]): string[] {
