@@ -59,18 +59,19 @@ export function listedAddresses(text: string): Map<string, string> {
 	return new Map([...names].map(([address, name]) => [name, address]));
 }
 
-/** Infers the number of workers from phrases such as "two workers" or "4 servers", in English or Chinese. */
+/** Returns the number in a phrase such as "two workers" or "4 servers", in English or Chinese. */
+export function countOf(things: string, text: string): number | undefined {
+	const word = new RegExp(
+		`(\\b(?:[2-6]|two|three|four|five|six)|[两三四五六])[ \`*-]*(?:[个台] ?|as |more |virtual |linux |ubuntu )?(?:${things})`,
+		'i'
+	).exec(text)?.[1];
+	if (word === undefined) return undefined;
+	return Number(word) || NUMBERS.findIndex((one) => one.includes(word.toLowerCase())) + 1;
+}
+
 export function countedWorkers(text: string): number | undefined {
-	const count = (things: string): number | undefined => {
-		const word = new RegExp(
-			`(\\b(?:[2-6]|two|three|four|five|six)|[两三四五六])[ \`*-]*(?:[个台] ?|as |more |virtual |linux |ubuntu )?(?:${things})`,
-			'i'
-		).exec(text)?.[1];
-		if (word === undefined) return undefined;
-		return Number(word) || NUMBERS.findIndex((one) => one.includes(word.toLowerCase())) + 1;
-	};
-	const all = count('nodes|node cluster|machines|servers|hosts|VMs|服务器|机器|虚拟机|主机');
-	return count('worker|工作节点') ?? (all && all - 1);
+	const all = countOf('nodes|node cluster|machines|servers|hosts|VMs|服务器|机器|虚拟机|主机', text);
+	return countOf('worker|工作节点', text) ?? (all && all - 1);
 }
 
 /** Returns the role from the first clue that mentions either a manager or a worker, but not both. */

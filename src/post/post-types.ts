@@ -101,12 +101,13 @@ export interface ActionResult {
 	/**
 	 * Why the status isn't the whole story:
 	 * - `already`: the swarm was already as the command would leave it, so it didn't run.
-	 * - `unneeded`: it installs Docker or prepares the operating system.
+	 * - `unneeded`: it installs Docker or prepares the operating system, and there's no swarm yet.
+	 * - `unsimulated`: it does the same once there's a swarm, where skipping it may change the outcome.
 	 * - `shown`: it failed with the error that the post shows.
 	 * - `unanswered`: the reader chose nothing for an ID or a placeholder, so it didn't run.
 	 * - `missing`: nothing in the cluster fits a placeholder, so it didn't run.
 	 */
-	remark?: 'already' | 'unneeded' | 'shown' | 'unanswered' | 'missing';
+	remark?: 'already' | 'unneeded' | 'unsimulated' | 'shown' | 'unanswered' | 'missing';
 	/** The machine that ran the command, if it wasn't the planned one. */
 	ranOn?: string;
 	replaced?: Replacement[];

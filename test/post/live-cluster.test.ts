@@ -144,3 +144,25 @@ describe('the swarm', () => {
 		expect([states.at(-1), nodes.length]).toEqual(['already', 2]);
 	});
 });
+
+describe('machines', () => {
+	it('only calls a skipped command unneeded before there is a swarm', () => {
+		const { states } = read(['sudo useradd app', INIT, 'systemctl stop network', 'docker-machine rm -f worker1']);
+		expect(states).toEqual(['unneeded', 'done', 'unsimulated', 'unsimulated']);
+	});
+
+	it('switches the power with docker-machine, also that of the last machine', () => {
+		const { results } = read([
+			`oak$ ${INIT}\nash$ ${JOIN}`,
+			'docker-machine stop ash\ndocker node ls | grep Down\ndocker-machine stop oak\ndocker ps',
+			'docker-machine start oak ash\ndocker node ls | grep -c Ready | grep 2\ndocker-machine stop elm'
+		]);
+		expect(
+			results
+				.slice(2)
+				.map(({ status }) => status)
+				.join(' ')
+		).toBe('done done done failed done done failed');
+		expect(results[2]).toEqual({ status: 'done', code: 0, ranOn: 'ash' });
+	});
+});

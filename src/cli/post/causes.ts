@@ -1,6 +1,6 @@
 // Traces each failure in a post or series back to the first one that explains it.
 import { errorLines, errorWords } from '../../post/play/shown-error.ts';
-import { adviceOn, creates, hasWord, missingIn, similarName, wordsOf, type MissingThing } from './missing-things.ts';
+import { creates, hasWord, missingIn, similarName, takenIn, wordsOf, type MissingThing } from './missing-things.ts';
 
 /** Identifies a problem: `index` is its position among the problems of `file`. */
 export interface Cause {
@@ -19,6 +19,8 @@ export interface Attempt {
 interface Failure extends Attempt {
 	/** The same for equal errors. */
 	key: string;
+	/** The same for failures that one hint cures. */
+	cure: string | undefined;
 	first: Cause;
 }
 
@@ -31,29 +33,21 @@ const STATES: readonly { error: RegExp; verbs: string[] }[] = [
 	{ error: /connect to the docker (?:daemon|API)/i, verbs: ['start', 'restart'] }
 ];
 const USAGE = /unknown (?:shorthand )?flag|unknown command|not a docker command|command not found/;
+/** How many lines at the end of a command's output are searched for further missing things. */
+const MAX_ERRORS = 5;
 
 export class Causes {
 	private readonly failures: Failure[] = [];
-	private readonly successes: string[] = [];
-
-	addSuccess({ text }: Attempt): void {
-		this.successes.push(text);
-	}
+	readonly successes: Attempt[] = [];
 
 	/** Returns the first cause of a failure, or undefined if it's one itself. */
-	addFailure(attempt: Attempt, self: Cause): Cause | undefined {
+	addFailure(attempt: Attempt, self: Cause, cure: string | undefined): Cause | undefined {
 		const key = keyOf(attempt);
-		const earlier = this.failures.find((one) => one.key === key) ?? this.failures.findLast(this.explains(attempt));
-		this.failures.push({ ...attempt, key, first: earlier?.first ?? self });
+		const earlier =
+			this.failures.find((one) => one.key === key || (cure !== undefined && one.cure === cure)) ??
+			this.failures.findLast(this.explains(attempt));
+		this.failures.push({ ...attempt, key, cure, first: earlier?.first ?? self });
 		return earlier?.first;
-	}
-
-	/** Returns advice if the failed command uses something that nothing has created so far. */
-	adviceOn({ output }: Attempt, later: readonly string[], isInSeries: boolean): string | undefined {
-		const thing = missingIn(output);
-		if (!thing || this.successes.some((text) => creates(text, thing))) return undefined;
-		const similar = similarName(thing, this.successes);
-		return similar ? `Did you mean ${similar}?` : adviceOn(thing, later, isInSeries);
 	}
 
 	/** Returns a test for the earlier failures that would explain this one. */
@@ -68,12 +62,13 @@ export class Causes {
 			return (one) => hasWord(one.text, 'init') || one.output.includes('docker.service failed');
 		// A lookup such as `$(docker ps -qf name=web)` finds nothing, and the command around it gets the wrong arguments.
 		const looked = /(?:\$\(|`)docker [^)`]{0,200}(?:name=|grep )["']?([\w.-]+)/.exec(text)?.[1];
-		const thing = looked ? { kind: 'service', name: looked } : missingIn(output);
-		if (thing) return this.shouldHaveMade(thing, machine);
-		const taken = /in use by service '([^']+)'|: service (\S+) already exists/.exec(output)?.slice(1).join('');
-		if (taken)
-			return (one) =>
-				creates(one.text, { kind: 'service', name: taken }) || (hasWord(one.text, 'rm') && hasWord(one.text, taken));
+		// A command with several operands has a line for each one that's missing.
+		const errors = [output, ...output.split('\n').slice(-MAX_ERRORS)];
+		const things = looked ? [{ kind: 'service', name: looked }] : errors.flatMap((error) => missingIn(error) ?? []);
+		const tests = things.map((thing) => this.shouldHaveMade(thing, machine));
+		if (tests.length > 0) return (one) => tests.some((test) => test(one));
+		const taken = takenIn(output);
+		if (taken) return (one) => creates(one.text, taken) || (hasWord(one.text, 'rm') && hasWord(one.text, taken.name));
 		const port = /connect to \S+ port (\d+)/.exec(output)?.[1];
 		if (!port) return () => false;
 		const publishes = new RegExp(`[ =]${port}:\\d|published=${port}\\b|stack deploy|compose up`);

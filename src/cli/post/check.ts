@@ -39,10 +39,15 @@ export interface CheckedPost {
 	blocks: CheckedBlock[];
 	nodes: { name: string; role: string; state: string; availability: string }[];
 	services: { name: string; image: string; running: number; desired: number }[];
+	/** The services that have had a running task so far, including those that were removed. */
+	ranServices: string[];
 }
 
 /** Virtual ms to wait after the last block. That's long enough for a crash-looping container to crash twice. */
 const AFTERWARDS_MS = 25_000;
+/** Matches a note's advice to drop files on the terminal, which an author can't do for the readers. */
+const DROP_FILES = /\b(?:Clone|Download) [^.]* on this terminal.*/;
+const SHOW_FILES = 'Show the files in your post, or create them with the hint "setup: COMMANDS".';
 
 /** Runs the pages of a series in order on one cluster. A post by itself is a series of one. */
 export function checkSeries(plans: readonly PostPlan[]): CheckedPost[] {
@@ -67,7 +72,7 @@ export function checkSeries(plans: readonly PostPlan[]): CheckedPost[] {
 			waitUntilQuiet(terminals);
 			deployments.update(blocks.at(-1)!);
 		}
-		return { ...stateOf(world, plan), blocks };
+		return { ...stateOf(world, plan), ranServices: [...deployments.ran], blocks };
 	});
 	deployments.blameBlocks();
 	return posts;
@@ -86,7 +91,8 @@ function checkAction(
 		.join('\n')
 		.trim();
 	playNow(terminals.until(() => isSettled(terminals.cluster), SETTLING_MS));
-	return { ...action, ...result, output, notes: notes.splice(0), questions: terminals.questions.splice(0) };
+	const forAuthor = notes.splice(0).map((note) => note.replace(DROP_FILES, SHOW_FILES));
+	return { ...action, ...result, output, notes: forAuthor, questions: terminals.questions.splice(0) };
 }
 
 function waitUntilQuiet(terminals: WorldTerminals): void {
@@ -97,7 +103,7 @@ function waitUntilQuiet(terminals: WorldTerminals): void {
 	playNow(terminals.until(isQuiet, 2 * SETTLING_MS));
 }
 
-function stateOf(world: World, { cluster }: PostPlan): Omit<CheckedPost, 'blocks'> {
+function stateOf(world: World, { cluster }: PostPlan): Omit<CheckedPost, 'blocks' | 'ranServices'> {
 	const { nodes, services, swarm } = takeSnapshot(world.view);
 	return {
 		// The world also has the machines of later pages, at the end.
@@ -143,6 +149,7 @@ function errorOf(view: ClusterView, service: ServiceSummary): string | undefined
  * succeeds even if no task can start.
  */
 class Deployments {
+	readonly ran = new Set<string>();
 	private readonly services = new Map<
 		string,
 		{ service: ServiceSummary; block: CheckedBlock; error: string | undefined; hasRun: boolean }
@@ -157,9 +164,10 @@ class Deployments {
 			// A service only has to start once per spec version, because later commands such as a drain may stop it on
 			// purpose.
 			const isSame = known && (!known.hasRun || known.service.specVersion === service.specVersion);
-			const isRunning = [...this.view.bestStore()!.tasks.values()].some(
-				(task) => task.serviceId === service.id && task.state === 'running'
-			);
+			const tasks = [...this.view.bestStore()!.tasks.values()].filter(({ serviceId }) => serviceId === service.id);
+			const isRunning = tasks.some(({ state }) => state === 'running');
+			if (isRunning || (error === undefined && tasks.some(({ state }) => state === 'complete')))
+				this.ran.add(service.name);
 			const isUnplaced = diagnoseService(this.view, service)?.kind === 'placement';
 			const hadRun = isSame === true && known.hasRun;
 			this.services.set(service.id, {

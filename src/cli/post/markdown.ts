@@ -2,7 +2,7 @@
 // pages.
 import MarkdownIt, { type StateBlock } from 'markdown-it';
 
-/** HTML attribute that holds the source line number of a code block or hint. */
+/** HTML attribute that holds the source line number of a code block, hint or paragraph. */
 export const SOURCE_LINE = 'data-source-line';
 
 /** Maximum length of a fence's info string that is parsed. */
@@ -31,12 +31,13 @@ export function markdownToHtml(source: string, isMdx: boolean): string {
 		withoutJsx(withSourceLines(tokens[i]!.content, tokens[i]!.map![0] + 1), escapeHtml);
 	rules['html_inline'] = (tokens, i) => withoutJsx(tokens[i]!.content, escapeHtml);
 	rules['paragraph_open'] = (tokens, i) => (tokens[i]!.hidden ? '' : `<p ${SOURCE_LINE}="${tokens[i]!.map![0] + 1}">`);
+	rules['list_item_open'] = (tokens, i) => `<li ${SOURCE_LINE}="${tokens[i]!.map![0] + 1}">`;
 	return markdown.render(withoutTemplates(source.replace(FRONT_MATTER, (all) => all.replace(/.+/g, ''))));
 }
 
-/** Adds `SOURCE_LINE` to the elements that can be a code block or a hint. */
+/** Adds `SOURCE_LINE` to the elements that can be a code block, a hint or a paragraph. */
 export function withSourceLines(html: string, firstLine: number): string {
-	const TAG = /<(?:pre|div|p|span(?= data-swarmlab))(?=[\s>]|$)/gi;
+	const TAG = /<(?:pre|div|p|li|span(?= data-swarmlab))(?=[\s>]|$)/gi;
 	return html
 		.split('\n')
 		.map((line, i) => line.replace(TAG, `$& ${SOURCE_LINE}=${firstLine + i} `))

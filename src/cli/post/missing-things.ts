@@ -1,4 +1,4 @@
-// Finds what a failed command has looked for in vain, and advises an author whose post never creates it.
+// Finds what a failed command has looked for in vain, or has found in its way.
 import { isOneEditAway } from '../../post/plain-text.ts';
 import { summaryOf } from '../../post/swarm-commands.ts';
 
@@ -18,22 +18,25 @@ const MISSING = [
 	`${NAME}: no such file or directory`,
 	`(?:path does not exist:|unable to prepare context: path) ${NAME}`
 ].map((pattern) => new RegExp(pattern, 'i'));
+const TAKEN = [
+	`in use by (?<kind>service) ${NAME}`,
+	`${NOUN} (?:with name )?${NAME} already exists`,
+	`(?<kind>container) name "/${NAME} is already in use`
+].map((pattern) => new RegExp(pattern));
 
 const CREATING_WORDS = 'create run deploy build tag pull commit clone wget curl mkdir touch tee openssl'.split(' ');
-const EXAMPLES: Readonly<Record<string, (name: string) => string>> = {
-	service: (name) => `docker service create --name ${name} nginx`,
-	container: (name) => `docker run -d --name ${name} nginx`,
-	network: (name) => `docker network create -d overlay --attachable ${name}`,
-	volume: (name) => `docker volume create ${name}`,
-	secret: (name) => `echo example | docker secret create ${name} -`,
-	config: (name) => `echo example | docker config create ${name} -`
-};
 
 export function missingIn(output: string): MissingThing | undefined {
 	const text = output.slice(-2000);
 	if (text.includes('no configuration file provided')) return { kind: 'file', name: 'docker-compose.yml' };
 	const { kind = 'file', name } = MISSING.map((pattern) => pattern.exec(text)).find(Boolean)?.groups ?? {};
 	return name ? { kind: kind.toLowerCase(), name: name.replace(/:latest$|(?<=\w)\.$/, '') } : undefined;
+}
+
+/** Returns the existing thing whose name or port a command wanted. */
+export function takenIn(output: string): MissingThing | undefined {
+	const { kind, name } = TAKEN.map((pattern) => pattern.exec(output.slice(-2000))).find(Boolean)?.groups ?? {};
+	return kind && name ? { kind, name } : undefined;
 }
 
 export const wordsOf = (command: string): string[] => summaryOf(command).split(/[\s=,"'<>|;&()`]+/);
@@ -51,38 +54,18 @@ export function creates(command: string, { kind, name }: MissingThing): boolean 
 	if (hasWord(command, 'deploy'))
 		return words.some((word) => (kind === 'stack' ? word === name : name.startsWith(`${word}_`)));
 	if (/^(?:service|container|object)$/.test(kind))
-		return words.some((word, i) => /^-+n/.test(words[i - 1] ?? '') && (word === name || name.startsWith(`${word}.`)));
+		return words.some(
+			(word, i) => /^(?:[-–—]+n|name$)/.test(words[i - 1] ?? '') && (word === name || name.startsWith(`${word}.`))
+		);
 	return words.includes(name) && (kind === 'image' || hasWord(command, kind));
 }
 
 /** Returns the name that the post has probably meant, if one of the commands creates it or is that file's name. */
-export function similarName(thing: MissingThing, commands: readonly string[]): string | undefined {
+export function similarName(thing: MissingThing, commands: readonly { text: string }[]): string | undefined {
 	// `web1` and `web2` are two names, not a typo.
 	const isTypo = (name: string): boolean =>
 		isOneEditAway(name, thing.name) && name.replace(/\d/g, '') !== thing.name.replace(/\d/g, '');
-	return commands.flatMap((command) =>
+	return commands.flatMap(({ text: command }) =>
 		wordsOf(command).filter((name) => isTypo(name) && (command === name || creates(command, { ...thing, name })))
 	)[0];
-}
-
-/**
- * Says how to provide something that a page uses without creating it.
- * @param later the page's remaining commands
- */
-export function adviceOn(thing: MissingThing, later: readonly string[], isInSeries: boolean): string | undefined {
-	const { kind, name } = thing;
-	const own = later.find((command) => creates(command, thing));
-	const command = EXAMPLES[kind]?.(name);
-	if (/^[a-f\d]{3,}$|[a-z\d]{25}$/.test(name) || (!command && kind !== 'stack')) return undefined;
-	const series = isInSeries
-		? 'If an earlier page of the series does, name that page before this one.'
-		: 'If an earlier page does, add series="/FIRST/PAGE/" to <swarm-lab post> on both, and check them together.';
-	const lines = [`Nothing above creates the ${kind} ${name}.`, series];
-	if (own) lines.push(`This page only creates it further down, with: ${summaryOf(own)}`);
-	if (command)
-		lines.push(
-			`Otherwise, put this above the block${command.endsWith(' nginx') ? ', with your own image' : ''}:`,
-			`<div data-swarmlab="setup: ${command}"></div>`
-		);
-	return lines.join('\n');
 }

@@ -2,19 +2,46 @@
 import type { Question } from '../../post/post-types.ts';
 import { actionText, brief, REASONS } from './action-text.ts';
 import type { CheckedAction } from './check.ts';
-import type { PostReport, Problem, ReportedBlock } from './report.ts';
+import type { Unused } from './guesses.ts';
+import type { ReportedBlock, Suggestion } from './outline.ts';
+import type { PostReport } from './report.ts';
 
 const REMARKS: Record<NonNullable<CheckedAction['remark']>, { status: string; text: string }> = {
 	already: { status: 'ok', text: 'Already done' },
 	unneeded: { status: 'ok', text: 'Not needed here' },
+	unsimulated: { status: 'not run', text: 'Not simulated' },
 	shown: { status: 'ok', text: 'Failed, as in the post' },
 	unanswered: { status: 'not run', text: 'nothing was chosen' },
 	missing: { status: 'not run', text: 'nothing in the cluster fits its placeholder' }
 };
 
-const ADVICE = `If a block is meant to fail, or can't work in Swarmlab, put this above it: <div data-swarmlab="fails"></div>
-Use "skip" instead to remove its button, "on MACHINE" to run it elsewhere, or "setup: COMMANDS" to prepare it.
-Where you can't use HTML, add a line to the block: # swarmlab: fails`;
+const UNUSED: Record<Unused['kind'], (text: string) => string> = {
+	inline: (text) => `${text} (it's in a sentence, so move it to a block)`,
+	block: (text) => `${text} (it has no button; the hint "run" adds one)`,
+	file: (text) => `${text} (this stack file is never deployed)`,
+	skipped: (text) => `${text} (skipped)`,
+	shortened: (text) => `a part of the command (only this ran: ${text})`
+};
+
+const FAILS = 'If a block is meant to fail, put this above it: <div data-swarmlab="fails"></div>';
+const HINTS =
+	'The hints are "machines NAMES", "on MACHINE", "file NAME", "setup: COMMANDS", "run", "skip" and "fails".';
+const PASTING: Record<PostReport['format'], string> = {
+	markdown: `Paste from the bottom up. Indent a hint like its block, and leave an empty line on each side.
+Where you can't use HTML, add a line to the block: # swarmlab: fails`,
+	html: 'If a generator writes this page, put the hints above the same blocks in its source.'
+};
+
+const linesText = (lines: readonly (number | undefined)[]): string =>
+	`line${lines.length > 1 ? 's' : ''} ${lines.map((line) => line ?? '?').join(', ')}`;
+
+/** Says where each hint goes. A hint for several blocks is printed once. */
+function pasteLines(suggestions: readonly Suggestion[], format: PostReport['format']): string[] {
+	return [...new Set(suggestions.map(({ paste }) => paste))].map((paste) => {
+		const lines = suggestions.filter((one) => one.paste === paste).map(({ line }) => line);
+		return `${format === 'html' ? 'before the code on' : 'above'} ${linesText(lines)}: ${paste}`;
+	});
+}
 
 function blockLines({ actions, line, firstLine, mayFail, broken }: ReportedBlock): string[] {
 	const row = (at: number | undefined, status: string, text: string): string =>
@@ -63,36 +90,39 @@ function offerText(question: Question): string[] {
 const placeOf = (file: string, line: number | undefined): string => (line ? `${file}:${line}` : file);
 
 /** Describes each first cause, and only gives the lines of the failures that it explains. */
-function problemLines(file: string, problems: readonly Problem[]): string[] {
+function problemLines({ file, problems, format }: PostReport): string[] {
 	const followers = (first: string, index: number): string[] => {
 		const own = problems.filter(({ cause }) => cause?.file === first && cause.index === index);
-		const lines = [...new Set(own.map(({ line }) => line ?? '?'))];
-		const where = `line${lines.length > 1 ? 's' : ''} ${lines.join(', ')}`;
+		const where = linesText([...new Set(own.map(({ line }) => line))]);
 		return own.length > 0 ? [`${counted(own.length, 'more failure')} with this cause: ${where}`] : [];
 	};
-	const texts = problems.flatMap(({ line, message, advice, cause }, i) => {
+	const texts = problems.flatMap(({ line, message, advice, fix, cause }, i) => {
 		if (cause?.file === file) return [];
+		const paste =
+			fix &&
+			`${fix.hint === 'fails' ? "If it's meant to fail, or can't work in Swarmlab, paste" : 'Paste'} ${pasteLines([fix], format)[0]!}`;
 		const lines = cause
 			? [`${placeOf(cause.file, cause.line)}: this problem also affects ${file}`, ...followers(cause.file, cause.index)]
-			: [`${placeOf(file, line)}: ${message}`, ...followers(file, i), ...(advice ? [advice] : [])];
-		return lines.join('\n').replaceAll('\n', '\n    ');
+			: [`${placeOf(file, line)}: ${message}`, ...followers(file, i), advice, paste];
+		return lines.filter(Boolean).join('\n').replaceAll('\n', '\n    ');
 	});
 	return [...new Set(texts)];
 }
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-export function reportText({
-	file,
-	lacksTag,
-	isFormed,
-	continues,
-	machines,
-	blocks,
-	nodes,
-	services,
-	problems
-}: PostReport): string {
+function totalsLine({ blocks, problems, unused, lacksServices }: PostReport, buttons: number, causes: number): string {
+	const more = problems.length - causes;
+	return [
+		`${counted(blocks.length, 'block')}, ${buttons} with a button, ${counted(causes, 'problem')} found`,
+		more > 0 ? `, causing ${counted(more, 'more failure')}` : '',
+		lacksServices ? ". Warning: none of the post's services ran" : '',
+		unused.length > 0 ? `. Not used: ${unused.length} (see above)` : ''
+	].join('');
+}
+
+export function reportText(report: PostReport): string {
+	const { file, lacksTag, isFormed, continues, format, machines, blocks, nodes, services, problems } = report;
 	const list = (title: string, items: string[]): string[] =>
 		items.length > 0 ? [`${title}:`, ...items.map((item) => `  ${item}`)] : [`${title}: none`];
 	const buttons = blocks.filter(({ actions }) => actions.length > 0).length;
@@ -102,6 +132,7 @@ export function reportText({
 			({ name, address, wanted }) => `${name} ${address}${wanted ? ` (it can't have the post's ${wanted})` : ''}`
 		)
 	);
+	const removed = report.ranServices.filter((name) => !services.some((one) => one.name === name));
 	const end = [
 		...list(
 			'Nodes at the end',
@@ -110,23 +141,28 @@ export function reportText({
 		...list(
 			'Services at the end',
 			services.map(({ name, running, desired, image }) => `${name} ${running}/${desired} ${image}`)
-		)
+		),
+		...(removed.length > 0 ? list('Services that ran earlier', removed) : [])
 	];
 	const offers = blocks
 		.flatMap(({ actions }) => actions)
 		.flatMap(({ line, questions }) => questions.flatMap(offerText).map((text) => `line ${line ?? '?'}: ${text}`));
-	const causes = problemLines(file, problems);
-	const more = problems.length - causes.length;
-	const found = `${counted(causes.length, 'problem')} found${more > 0 ? `, causing ${counted(more, 'more failure')}` : ''}`;
+	const guesses = pasteLines(report.guesses, format);
+	const unused = report.unused.map(({ kind, line, text }) => `line ${line ?? '?'}: ${UNUSED[kind](brief(text))}`);
+	const causes = problemLines(report);
+	const fixes = problems.flatMap(({ fix }) => fix ?? []);
 	const sections = [
 		[file, ...(buttons > 0 ? start : [])],
 		blocks.flatMap(blockLines),
 		offers.length > 0 ? list('Offers that the check accepted', offers) : [],
 		buttons > 0 ? end : [],
+		guesses.length > 0 ? list('Guesses. If one is wrong, edit its hint and paste it', guesses) : [],
+		unused.length > 0 ? list('Not used', unused) : [],
 		causes,
-		problems.some(({ kind }) => kind === 'command' || kind === 'service') ? [ADVICE] : [],
+		fixes.some(({ hint }) => hint !== 'fails') ? [FAILS] : [],
+		guesses.length + fixes.length > 0 ? [HINTS, PASTING[format]] : [],
 		lacksTag ? ["This page doesn't have <swarm-lab post></swarm-lab>, so readers won't see any buttons yet."] : [],
-		[`${counted(blocks.length, 'block')}, ${buttons} with a button, ${found}`]
+		[totalsLine(report, buttons, causes.length)]
 	];
 	const text = sections.filter((lines) => lines.length > 0).map((lines) => `${lines.join('\n')}\n`);
 	const withAddresses = machines.reduce(

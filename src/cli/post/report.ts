@@ -6,7 +6,10 @@ import { InputError } from '../../site/input-error.ts';
 import { actionText, brief, REASONS } from './action-text.ts';
 import { Causes, type Attempt, type Cause } from './causes.ts';
 import { checkSeries, type CheckedAction, type CheckedBlock, type CheckedPost } from './check.ts';
-import { creates } from './missing-things.ts';
+import { cureFor } from './cures.ts';
+import { guessesIn, unusedIn, type Unused } from './guesses.ts';
+import { creates, wordsOf } from './missing-things.ts';
+import { outlineOf, suggest, type Outline, type ReportedBlock, type Suggestion } from './outline.ts';
 import { isPage, readPost } from './read-post.ts';
 
 export interface Problem {
@@ -16,13 +19,8 @@ export interface Problem {
 	/** The earlier problem that this one repeats or follows from. */
 	cause?: Cause;
 	advice?: string;
-}
-
-export interface ReportedBlock extends Pick<CheckedBlock, 'mayFail' | 'broken'> {
-	line: number | undefined;
-	firstLine: string;
-	/** The block's commands and files. Empty if the block isn't runnable. */
-	actions: (CheckedAction & { line: number | undefined })[];
+	/** A hint that may cure the problem, or else `fails`. The check hasn't tried it. */
+	fix?: Suggestion;
 }
 
 export interface PostReport extends Omit<CheckedPost, 'blocks'> {
@@ -34,17 +32,25 @@ export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	isFormed: boolean;
 	/** True if the post creates a swarm and has several machines, but no `swarm join` command. */
 	lacksJoin: boolean;
+	/** True if the post has a stack file or a command that creates a service, but no service has run. */
+	lacksServices: boolean;
+	format: 'markdown' | 'html';
 	blocks: ReportedBlock[];
+	guesses: Suggestion[];
+	unused: Unused[];
 	problems: Problem[];
 }
 
 const MAX_ACTIONS = 2000;
 const MAX_OUTPUT_LINES = 6;
+const DEPLOYS = /docker (?:service create|stack deploy) |^services:/m;
+/** Matches the lines of Docker's progress display that say nothing about an error. */
+const PROGRESS = /^(?:overall progress:.*|\d+\/\d+: *)$/m;
 
 export interface Page extends ReturnType<typeof readPost> {
 	file: string;
-	/** True if a block's lines map one to one to lines of the file. */
-	keepsLines: boolean;
+	/** The file's lines, unless it's a built page. There, a block's lines don't map one to one to those of the file. */
+	markdown: string[] | undefined;
 	plan: PostPlan;
 	continues: string | undefined;
 }
@@ -64,7 +70,8 @@ export function planPage(file: string, text: string, before: readonly Page[] = [
 	const plan = planPost(post.parts, previous?.plan.cluster, series !== undefined);
 	if (plan.blocks.flatMap(({ setup, actions }) => [...setup, ...actions]).length > MAX_ACTIONS)
 		throw new InputError(`${file} has more than ${MAX_ACTIONS} commands, which is Swarmlab's limit`);
-	return { ...post, file, series, keepsLines: !isPage(file, text), plan, continues: previous?.file };
+	const markdown = isPage(file, text) ? undefined : text.split(/\r\n?|\n/);
+	return { ...post, file, series, markdown, plan, continues: previous?.file };
 }
 
 /**
@@ -80,12 +87,14 @@ export function reportOnSeries(pages: readonly Page[]): PostReport[] {
 	const hasButtons = pages.some(({ plan }) => plan.blocks.length > 0);
 	return checkSeries(pages.map(({ plan }) => plan)).map((checked, n) => {
 		const page = pages[n]!;
-		const { file, parts, plan, lacksTag, keepsLines, continues } = page;
+		const { file, parts, plan, lacksTag, markdown, continues, series } = page;
 		const byPart = new Map(checked.blocks.map((block) => [block.part, block]));
 		const blocks = parts.flatMap((part, i) =>
-			part.type === 'code' ? reportBlock(part, byPart.get(i), keepsLines) : []
+			part.type === 'code' ? reportBlock(part, byPart.get(i), markdown !== undefined) : []
 		);
-		const problems = problemsOf(page, blocks, causes);
+		const { isFormed, machines } = plan.cluster;
+		const outline = { ...outlineOf(parts, blocks, markdown), machines, isInSeries: series !== undefined };
+		const problems = problemsOf(page, outline, causes);
 		if (!hasButtons) {
 			const message =
 				blocks.length === 0
@@ -93,10 +102,22 @@ export function reportOnSeries(pages: readonly Page[]): PostReport[] {
 					: 'no block gets a button. If one has commands, put this above it: <div data-swarmlab="run"></div>';
 			problems.push({ kind: 'empty', line: undefined, message });
 		}
-		const { isFormed, machines } = plan.cluster;
 		const hasJoin = blocks.some(({ actions }) => actions.some(({ text }) => /swarm +join\s/.test(text)));
 		const lacksJoin = !continues && !isFormed && machines.length > 1 && !hasJoin;
-		return { file, ...(continues && { continues }), lacksTag, isFormed, lacksJoin, ...checked, blocks, problems };
+		return {
+			file,
+			...(continues && { continues }),
+			lacksTag,
+			isFormed,
+			lacksJoin,
+			lacksServices: checked.ranServices.length === 0 && parts.some(({ text }) => DEPLOYS.test(text)),
+			format: markdown ? 'markdown' : 'html',
+			...checked,
+			blocks,
+			guesses: guessesIn(outline, continues !== undefined),
+			unused: unusedIn(outline),
+			problems
+		};
 	});
 }
 
@@ -120,8 +141,8 @@ function reportBlock({ text, line }: PostPart, block: CheckedBlock | undefined, 
 	};
 }
 
-function problemsOf({ file, parts, plan, series }: Page, blocks: readonly ReportedBlock[], causes: Causes): Problem[] {
-	const outcomes = blocks.flatMap(outcomesOf);
+function problemsOf({ file, parts, plan }: Page, outline: Outline, causes: Causes): Problem[] {
+	const outcomes = outline.sections.flatMap((section) => outcomesOf(section.block).map((one) => ({ ...one, section })));
 	const problems = [
 		...plan.problems.map(({ part, kind, hint }): Problem => ({
 			kind: 'hint',
@@ -130,42 +151,47 @@ function problemsOf({ file, parts, plan, series }: Page, blocks: readonly Report
 		})),
 		...outcomes.flatMap(({ problem }) => problem ?? [])
 	].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
-	const texts = outcomes.map(({ text }) => text);
-	for (const [i, { problem, ...attempt }] of outcomes.entries()) {
+	for (const { problem, section, action, ...attempt } of outcomes) {
 		if (!problem) {
-			causes.addSuccess(attempt);
+			causes.successes.push(attempt);
 			continue;
 		}
-		const cause = causes.addFailure(attempt, { file, line: problem.line, index: problems.indexOf(problem) });
-		const advice = !cause && causes.adviceOn(attempt, texts.slice(i + 1), series !== undefined);
-		if (cause) problem.cause = cause;
-		if (advice) problem.advice = advice;
+		const cure = cureFor({ ...attempt, action, section, outline, successes: causes.successes });
+		const self = { file, line: problem.line, index: problems.indexOf(problem) };
+		const cause = causes.addFailure(attempt, self, cure?.fix && JSON.stringify([file, cure.fix]));
+		// The hint `fails` doesn't excuse set-up.
+		const fallback = problem.kind === 'setup' ? {} : { fix: suggest('fails', section) };
+		Object.assign(problem, cause ? { cause } : { ...fallback, ...cure });
 	}
 	return problems;
 }
 
-type Outcome = Attempt & { problem?: Problem };
+type Outcome = Attempt & { action?: CheckedAction; problem?: Problem };
 
 /** Returns what has worked in a block and what's a problem. Expected failures are neither. */
 function outcomesOf({ actions, broken, mayFail, line }: ReportedBlock): Outcome[] {
 	const isSaid = mayFail || actions.some(({ reason }) => reason === 'stuck');
+	const unsaid = new Set(isSaid ? [] : broken);
+	const ofActions = actions.flatMap((action): Outcome[] => {
+		const { status, isSetup, reason, notes } = action;
+		const machine = action.ranOn ?? action.machine;
+		const text = action.type === 'file' ? action.name : action.text;
+		if (action.remark) return [];
+		if (status !== 'failed') return [{ machine, text, output: action.output }];
+		if (mayFail && !isSetup) return [];
+		// If the command has waited for a service, the service's error says more than the progress display.
+		const service = PROGRESS.test(action.output) ? broken.find(({ name }) => wordsOf(text).includes(name)) : undefined;
+		if (service) unsaid.delete(service);
+		const output = service?.error ?? action.output;
+		const why = action.problem ?? (reason ? REASONS[reason] : `exit code ${action.code}`);
+		const end = output.split('\n').filter((one) => one && !PROGRESS.test(one));
+		const message = [`${actionText(action)} fails (${why})`, ...end.slice(-MAX_OUTPUT_LINES), ...notes].join('\n');
+		const problem: Problem = { kind: isSetup ? 'setup' : 'command', line: action.line, message };
+		return [{ machine, text, output: reason === 'off' ? `${machine} is not running` : output, action, problem }];
+	});
 	return [
-		...actions.flatMap((action): Outcome[] => {
-			const { status, isSetup, output } = action;
-			const attempt = {
-				machine: action.ranOn ?? action.machine,
-				text: action.type === 'file' ? action.name : action.text,
-				output
-			};
-			if (action.remark) return [];
-			if (status !== 'failed') return [attempt];
-			if (mayFail && !isSetup) return [];
-			const why = action.problem ?? (action.reason ? REASONS[action.reason] : `exit code ${action.code}`);
-			const end = output.split('\n').filter(Boolean).slice(-MAX_OUTPUT_LINES);
-			const message = [`${actionText(action)} fails (${why})`, ...end, ...action.notes].join('\n');
-			return [{ ...attempt, problem: { kind: isSetup ? 'setup' : 'command', line: action.line, message } }];
-		}),
-		...(isSaid ? [] : broken).map(({ name, error }): Outcome => ({
+		...ofActions,
+		...[...unsaid].map(({ name, error }): Outcome => ({
 			machine: '',
 			text: actions.find(({ text }) => creates(text, { kind: 'service', name }))?.text ?? name,
 			output: error,

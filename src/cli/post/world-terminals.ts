@@ -64,6 +64,10 @@ export class WorldTerminals implements PostTerminals {
 		return this.machines.writeFile(machine, path, text);
 	}
 
+	fault(text: string): Play<unknown> {
+		return this.machines.fault(text);
+	}
+
 	/** Takes the first choice, and accepts every offer. */
 	*ask(question: Question): Play<number | undefined> {
 		this.questions.push(question);

@@ -24,6 +24,7 @@ export const postButtons = {
 	remarks: {
 		already: 'Already done',
 		unneeded: 'Not needed here',
+		unsimulated: 'Not simulated',
 		shown: 'Failed, as in the post',
 		unanswered: 'Not run: nothing chosen',
 		missing: 'Not run: nothing fits'
@@ -33,6 +34,9 @@ export const postButtons = {
 	installed: 'Docker is installed and set up',
 	installedWhat:
 		"The simulated machines come with Docker, so you don't need to create or prepare them, or log in to a registry.",
+	skipped: 'This step was skipped',
+	unsimulatedWhat:
+		"Swarmlab has skipped a command that it doesn't simulate, so your cluster may differ from the post's.",
 	replaced: (written: string, real: string): string => `Replaced ${written} with ${real}.`,
 	kinds: {
 		container: 'container',

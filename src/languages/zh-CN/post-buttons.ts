@@ -23,6 +23,7 @@ export const postButtons: PostButtonTexts = {
 	remarks: {
 		already: '之前已完成',
 		unneeded: '这里不需要',
+		unsimulated: '未模拟',
 		shown: '执行失败，与文中一致',
 		unanswered: '未执行：没有选择',
 		missing: '未执行：没有匹配项'
@@ -30,6 +31,8 @@ export const postButtons: PostButtonTexts = {
 	share: (remark, count, all) => `${remark}（${all} 条命令中的 ${count} 条）`,
 	installed: 'Docker 已装好并配置好',
 	installedWhat: '模拟的机器自带 Docker，不用创建机器、配置系统，也不用登录镜像仓库。',
+	skipped: '已跳过这一步',
+	unsimulatedWhat: 'Swarmlab 跳过了无法模拟的命令，你的集群可能和文中的不一样。',
 	replaced: (written, real) => `已把 ${written} 换成 ${real}。`,
 	kinds: {
 		container: '容器',

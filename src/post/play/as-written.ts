@@ -16,6 +16,8 @@ const POLL_MS = 1000;
  */
 const STATE_TIMEOUT_MS = { input: 30_000, attached: 30_000, endless: 3000, stuck: 30_000 };
 const COMMAND_TIMEOUT_MS = 300_000;
+/** How long Docker gets to reconnect to the swarm after its machine has booted. */
+const RECONNECT_MS = 5000;
 /** Commands that run longer than this are fast-forwarded. */
 const WATCHED_MS = 15_000;
 /**
@@ -55,6 +57,16 @@ export function* waitUntilSettled(terminals: PostTerminals): Play {
 	yield* waitFor(terminals, () => isSettled(terminals.cluster), SETTLING_MS);
 }
 
+export function* switchPower(machine: string, power: 'on' | 'off', terminals: PostTerminals): Play {
+	yield* waitUntilSettled(terminals);
+	const isSwitched = (): boolean => terminals.cluster.machine(machine).power === power;
+	if (isSwitched()) return;
+	terminals.show?.(machine);
+	yield* terminals.fault(`power ${power} ${machine}`);
+	yield* waitFor(terminals, isSwitched, SETTLING_MS);
+	if (power === 'on') yield* waitFor(terminals, () => false, RECONNECT_MS);
+}
+
 function* waitFor(terminals: PostTerminals, isTrue: () => boolean, ms: number, isIdle = true): Play<boolean> {
 	if (!isTrue()) yield* terminals.until(isTrue, ms, isIdle);
 	return isTrue();
@@ -68,8 +80,7 @@ function* waitForMachine(machine: string, terminals: PostTerminals): Play<boolea
 	const { machines } = terminals.cluster;
 	if (!machines.has(machine)) return false;
 	const isOn = (): boolean => machines.get(machine)?.power === 'on';
-	// After a reboot, give Docker a few seconds to reconnect to the swarm.
-	if (!isOn() && (yield* waitFor(terminals, isOn, SETTLING_MS))) yield* waitFor(terminals, () => false, 5 * POLL_MS);
+	if (!isOn() && (yield* waitFor(terminals, isOn, SETTLING_MS))) yield* waitFor(terminals, () => false, RECONNECT_MS);
 	return isOn() && !machines.get(machine)?.paused;
 }
 

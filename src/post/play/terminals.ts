@@ -24,6 +24,8 @@ export interface PostTerminals {
 	folderOf(machine: string): Play<string>;
 	/** Writes a file. Returns an error message on failure. */
 	writeFile(machine: string, path: string, text: string): Play<string | undefined>;
+	/** Injects a fault, given as the words after `fault`. */
+	fault(text: string): Play<unknown>;
 }
 
 export interface PlayedAction extends ActionResult {
@@ -40,4 +42,6 @@ export interface PlayedAction extends ActionResult {
 	reason?: 'off' | 'busy' | 'syntax' | 'input' | 'endless' | 'stuck' | 'slow';
 	/** The error message if a file couldn't be saved. */
 	problem?: string;
+	/** What was left of the command, if only some of its parts were skipped. */
+	shortened?: string;
 }

@@ -1,4 +1,4 @@
-// Decides which parts of a command line are "Not needed here". preparation.ts knows the single commands.
+// Decides which parts of a command line are skipped. preparation.ts knows the single commands.
 import { splitChain, type Pipeline } from './chain.ts';
 import { isDockerPackage, preparationOf, type Preparation } from './preparation.ts';
 

@@ -34,6 +34,13 @@ const POSTS = {
 			.join('<p>Then:</p>'),
 	tag: SCRIPT + TAG + BLOCKS,
 	mesh: SCRIPT + TAG + code('root@alpha:~# docker service create --name web -p 80:80 nginx'),
+	power:
+		SCRIPT +
+		TAG +
+		code('docker-machine stop worker1\ndocker node ls | grep Down') +
+		code('docker-machine start worker1\ndocker node ls | grep -c Ready | grep 3') +
+		code('systemctl stop network') +
+		'<div data-swarmlab="machines alpha worker1 worker2"></div>',
 	everything: `${SITE_WIDE}${SITE_WIDE}<div id="post">${TAG}${BLOCKS}</div>`,
 	empty: `${SITE_WIDE}<div id="post">${code('print(1)', 'python')}</div>`,
 	app: `${SITE_WIDE}<div id="app">${BLOCKS}</div>`,
@@ -392,3 +399,12 @@ for (const [name, start] of byTier([], ALL_BROWSERS.slice(1)))
 			await visitor.close();
 		}
 	});
+
+it("switches a machine off and on, and says what isn't simulated", { tags: 'full' }, async () => {
+	await open('power');
+	for (const [i, expected] of ['Ran on worker1 and alpha', 'Ran on worker1 and alpha', 'Not simulated'].entries()) {
+		await button(i).click();
+		await expect.poll(() => status(i)).toBe(expected);
+	}
+	expect(complaints).toEqual([]);
+});

@@ -163,6 +163,11 @@ export class SessionTerminals implements PostTerminals {
 		return refusal?.text;
 	}
 
+	*fault(text: string): Play {
+		yield* this.returnToPresent();
+		yield this.session.fault(text);
+	}
+
 	/**
 	 * Returns a terminal to an empty prompt by quitting `vi` or cancelling a half-typed line. `playAction` can't do this,
 	 * because only the page has that state.

@@ -53,6 +53,7 @@ export function describeRun(run: Run | undefined, mayFail: boolean, texts: PostB
 	if (shown.length > 0) return ['expected', texts.remarks.shown];
 	if (stopped.length > 0) return ['stopped', texts.stopped(where(stopped))];
 	if (done.length > 0) return ['done', file ? texts.saved(file) : texts.ran(where(done))];
+	if (remarked('unsimulated').length > 0) return ['stopped', texts.remarks.unsimulated];
 	return ['done', remarked('already').length > 0 ? texts.remarks.already : texts.remarks.unneeded];
 }
 
@@ -72,6 +73,7 @@ export function noteOn(run: Run | undefined, texts: PostButtonTexts): Note | und
 		const share = texts.share(texts.remarks[remark], count, results.length);
 		if (count < results.length) labelsByLine.set(share, share);
 		if (remark === 'unneeded') labelsByLine.set(texts.installedWhat, texts.installed);
+		if (remark === 'unsimulated') labelsByLine.set(texts.unsimulatedWhat, texts.skipped);
 	}
 	const [label] = labelsByLine.values();
 	return label ? { label, lines: [...labelsByLine.keys()] } : undefined;

@@ -1,0 +1,219 @@
+// Suggests what an author can add to a post to get rid of a failure.
+import { hasCommands } from '../../post/block-kinds.ts';
+import { baseName, fileNameIn } from '../../post/file-names.ts';
+import { isMachineName } from '../../post/machine-facts.ts';
+import { errorLines, errorWords } from '../../post/play/shown-error.ts';
+import { summaryOf } from '../../post/swarm-commands.ts';
+import type { Attempt } from './causes.ts';
+import type { CheckedAction } from './check.ts';
+import { countedMachines, machinesHint, undeployedFile } from './guesses.ts';
+import { creates, missingIn, similarName, takenIn, wordsOf, type MissingThing } from './missing-things.ts';
+import { inlineCommands, suggest, type Outline, type Section, type Suggestion } from './outline.ts';
+
+export interface Cure {
+	advice: string;
+	fix?: Suggestion;
+}
+
+interface Failure extends Attempt {
+	/** Missing if a service has failed after its command had succeeded. */
+	action: CheckedAction | undefined;
+	section: Section;
+	outline: Outline;
+	/** What has worked so far, also on earlier pages. */
+	successes: readonly Attempt[];
+}
+
+const EXAMPLES: Readonly<Record<string, (name: string) => string>> = {
+	service: (name) => `docker service create --name ${name} nginx`,
+	container: (name) => `docker run -d --name ${name} nginx`,
+	network: (name) => `docker network create -d overlay --attachable ${name}`,
+	volume: (name) => `docker volume create ${name}`,
+	secret: (name) => `echo example | docker secret create ${name} -`,
+	config: (name) => `echo example | docker config create ${name} -`
+};
+const ID = /^[a-f\d]{3,}$|[a-z\d]{25}$/;
+const BUILDS = /docker (?:image )?(?:build|tag|commit) /;
+
+export const cureFor = (failure: Failure): Cure | undefined =>
+	forPower(failure) ??
+	forDashes(failure) ??
+	forUnsimulated(failure) ??
+	forMissing(failure) ??
+	forTaken(failure) ??
+	forMachines(failure) ??
+	forSkipped(failure);
+
+/** Returns the blocks up to the one that has failed. */
+const sectionsUpTo = ({ outline: { sections }, section }: Failure): Section[] =>
+	sections.slice(0, sections.indexOf(section) + 1);
+
+/** Returns what the failed command's block has run before it. A hint comes too early to undo any of that. */
+function earlierInBlock({ section: { block }, action }: Failure): CheckedAction[] {
+	const end = block.actions.findIndex((one) => one === action);
+	return block.actions.slice(0, Math.max(0, end));
+}
+
+function forPower(failure: Failure): Cure | undefined {
+	const { action, text, machine, section } = failure;
+	const stopped = /^docker-machine stop (\S+)$/.exec(text)?.[1];
+	if (stopped) return forUnknownMachine(stopped, failure);
+	if (action?.reason !== 'off') return undefined;
+	const start = `docker-machine start ${machine}`;
+	if (earlierInBlock(failure).some(({ status }) => status === 'done'))
+		return { advice: `To switch ${machine} on again, add this command before it: ${start}` };
+	return {
+		advice: `Run the block elsewhere with the hint "on MACHINE", or switch ${machine} on again.`,
+		fix: suggest(`setup: ${start}`, section)
+	};
+}
+
+const forDashes = ({ text }: Failure): Cure | undefined =>
+	/ [–—] ?[a-z]/.test(summaryOf(text))
+		? { advice: 'The command has a typographic dash. Write -- or - instead.' }
+		: undefined;
+
+function forUnsimulated({ output, section }: Failure): Cure | undefined {
+	if (!/does(?: not|n't) simulate/.test(output) || section.block.actions.some(({ status }) => status !== 'failed'))
+		return undefined;
+	return { advice: 'Nothing in this block works in Swarmlab, so remove its button.', fix: suggest('skip', section) };
+}
+
+function forMissing(failure: Failure): Cure | undefined {
+	const { output, machine, section, outline, successes } = failure;
+	const thing = missingIn(output);
+	if (!thing) return undefined;
+	const { kind, name } = thing;
+	const onEach = (command: string): Suggestion =>
+		suggest(`setup: for m in ${outline.machines.map((one) => one.name).join(' ')}; do ${command}; done`, section);
+	if (output.includes('bind source path'))
+		return { advice: `Every machine that runs a task needs ${name}.`, fix: onEach(`ssh $m mkdir -p ${name}`) };
+	// The command that deploys an image also names it, but doesn't make it.
+	const maker = successes.findLast(
+		({ text }) => (text === name || creates(text, thing)) && (kind !== 'image' || BUILDS.test(text))
+	);
+	if (maker && kind === 'image') {
+		const advice = `Only ${maker.machine} has this image. Push it to a registry, or copy it before the block that deploys it.`;
+		if (section.block.actions.some(({ text }) => text === maker.text)) return { advice };
+		return { advice, fix: onEach(`ssh ${maker.machine} docker save ${name} | ssh $m docker load`) };
+	}
+	if (maker && /file|container/.test(kind) && machine !== '' && maker.machine !== machine)
+		return { advice: `The post creates ${name} on ${maker.machine}.`, fix: suggest(`on ${maker.machine}`, section) };
+	if (maker) return undefined;
+	const source = kind === 'file' ? blockWith(name, failure) : undefined;
+	if (source)
+		return {
+			advice: `The block on line ${source.block.line ?? '?'} may be this file.`,
+			fix: suggest(`file ${name}`, source)
+		};
+	const similar = similarName(thing, successes);
+	if (similar) return { advice: `Did you mean ${similar}?` };
+	const inline = inlineCommands(sectionsUpTo(failure).flatMap(({ prose }) => prose)).findLast(({ text }) =>
+		creates(text, thing)
+	);
+	if (inline)
+		return {
+			advice: `Line ${inline.line ?? '?'} creates it, but commands in sentences get no button. Move it to a block, or run it unseen.`,
+			fix: suggest(`setup: ${inline.text}`, section)
+		};
+	if (kind === 'file') return forFile(name, failure);
+	if (kind === 'image')
+		return { advice: "Swarmlab's registry doesn't have this name or tag. Check it, or use another." };
+	if (ID.test(name)) return undefined;
+	return kind === 'node' ? forUnknownMachine(name, failure) : forUncreated(thing, failure);
+}
+
+function forUnknownMachine(name: string, { outline }: Failure): Cure | undefined {
+	if (!isMachineName(name) || outline.machines.some((one) => one.name === name)) return undefined;
+	return {
+		advice: `The cluster has no machine called ${name}.`,
+		fix: suggest(machinesHint([...outline.machines, { name }]), outline.sections[0]!)
+	};
+}
+
+/** Returns the block that may be a missing file: the one below its name, or else a stack file that's never deployed. */
+function blockWith(name: string, failure: Failure): Section | undefined {
+	// Without an extension, the name may be a folder's, or any word.
+	if (!fileNameIn(name)) return undefined;
+	const candidates = sectionsUpTo(failure).filter(
+		({ block, code, hints }) =>
+			!hints.file &&
+			!hints.skip &&
+			!hasCommands(code.text) &&
+			block.actions.every((one) => one.isSetup || (one.type === 'file' && one.name !== name))
+	);
+	return (
+		candidates.findLast(({ prose }) => prose.some(({ text }) => text.includes(baseName(name)))) ??
+		candidates.findLast((one) => /\.ya?ml$/.test(name) && undeployedFile(one, failure.outline.sections))
+	);
+}
+
+function forFile(name: string, failure: Failure): Cure {
+	const { section, output } = failure;
+	if (output.includes('cd: '))
+		return { advice: `Nothing above creates ${name}.`, fix: suggest(`setup: mkdir -p ${name}`, section) };
+	const cause = forSkipped(failure)?.advice ?? `Nothing above saves ${name}.`;
+	const advice = `${cause} Show the file in a block with the hint "file ${name}"`;
+	if (/\.ya?ml$|Dockerfile/.test(name)) return { advice: `${advice}.` };
+	const folder = name.includes('/') ? `mkdir -p ${name.slice(0, -baseName(name).length)} && ` : '';
+	return { advice: `${advice}, or make one up.`, fix: suggest(`setup: ${folder}echo example > ${name}`, section) };
+}
+
+/** Says how to provide something that a page uses without creating it. */
+function forUncreated(thing: MissingThing, { section, outline }: Failure): Cure | undefined {
+	const { kind, name } = thing;
+	const command = EXAMPLES[kind]?.(name);
+	if (!command && kind !== 'stack') return undefined;
+	const own = outline.sections
+		.slice(outline.sections.indexOf(section))
+		.flatMap(({ block }) => block.actions)
+		.find(({ type, text }) => type === 'command' && creates(text, thing));
+	const series = outline.isInSeries
+		? 'If an earlier page of the series does, name that page before this one.'
+		: 'If an earlier page does, add series="/FIRST/PAGE/" to <swarm-lab post> on both, and check them together.';
+	const lines = [`Nothing above creates the ${kind} ${name}.`, series];
+	if (own) lines.push(`This page only creates it further down, with: ${summaryOf(own.text)}`);
+	if (!command) return { advice: lines.join('\n') };
+	lines.push(`Otherwise, create it in a hint${command.endsWith(' nginx') ? ', with your own image' : ''}.`);
+	return { advice: lines.join('\n'), fix: suggest(`setup: ${command}`, section) };
+}
+
+function forTaken(failure: Failure): Cure | undefined {
+	const thing = takenIn(failure.output);
+	if (!thing) return undefined;
+	const { kind, name } = thing;
+	const removal = `docker ${kind} rm ${kind === 'container' ? '-f ' : ''}${name}`;
+	if (earlierInBlock(failure).some(({ text }) => creates(text, thing)))
+		return { advice: `This block has already created the ${kind} ${name}. Add this command in between: ${removal}` };
+	return {
+		advice: `The ${kind} ${name} is still there. If this block is only an alternative, use the hint "skip". Otherwise, remove ${name} first.`,
+		fix: suggest(`setup: ${removal}`, failure.section)
+	};
+}
+
+function forMachines({ text, output, section, outline }: Failure): Cure | undefined {
+	const manager = outline.machines[0]!.name;
+	if (output.includes("Worker nodes can't be used") && !section.hints.on)
+		return { advice: `This command needs a manager, such as ${manager}.`, fix: suggest(`on ${manager}`, section) };
+	const hint = /docker node |no suitable node|not have a leader/.test(text + output) && countedMachines(outline);
+	if (!hint) return undefined;
+	return {
+		advice: `Your text counts more machines than the ${outline.machines.length} that Swarmlab has guessed.`,
+		fix: suggest(hint, outline.sections[0]!)
+	};
+}
+
+/** Points to a skipped command whose last word is in the error, as with `useradd app` and `chown app`. */
+function forSkipped(failure: Failure): Cure | undefined {
+	const error = ` ${errorWords(errorLines(failure.output).join('\n')).join(' ')} `;
+	const isInError = (word: string): boolean => error.includes(` ${errorWords(word).join(' ')} `);
+	const skipped = sectionsUpTo(failure)
+		.flatMap(({ block }) => block.actions)
+		.find(
+			({ remark, text }) =>
+				(remark === 'unneeded' || remark === 'unsimulated') && wordsOf(text).filter(Boolean).slice(-1).some(isInError)
+		);
+	return (
+		skipped && { advice: `This may need the command on line ${skipped.line ?? '?'}, which Swarmlab doesn't simulate.` }
+	);
+}
