@@ -1,4 +1,4 @@
-// Derives a cluster and runnable blocks from a post's text. docs/posts.md describes the rules for authors.
+// Derives a cluster and runnable blocks from a post's text. docs/reference/posts.md has the rules for authors.
 import { withEarlierMachines } from './earlier-machines.ts';
 import { baseName } from './file-names.ts';
 import { HintReader, splitHintComments } from './hints.ts';

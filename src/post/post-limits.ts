@@ -1,5 +1,6 @@
 /**
- * Limits on the text that regexes run on, so that parsing a post can't freeze the host page. docs/posts.md lists them.
+ * Limits on the text that regexes run on, so that parsing a post can't freeze the host page.
+ * docs/reference/posts.md lists them.
  */
 export const POST_LIMITS = {
 	/** How many leading characters are used to classify a line as prompt, command or output. */

@@ -1,4 +1,4 @@
-// Installs a static site generator, and builds a blog with the settings in docs/blog-recipes.md.
+// Installs a static site generator, and builds a blog with the settings in docs/reference/posts.md.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';

@@ -6,7 +6,7 @@ import { codeFor } from '../../src/post/html/code-blocks.ts';
 import { planPost } from '../../src/post/plan.ts';
 import { GENERATORS } from './generators.ts';
 import { fixtureOf, markdownOf } from './posts.ts';
-import { blocksIn, POST_TAG, readRecipe } from './recipes.ts';
+import { POST_TAG, readRecipe } from './recipes.ts';
 
 /** Returns a post's plan without the blocks' indexes, which differ because each generator splits the text differently. */
 function planOf(file: string, text: string): { blocks: unknown[] } {
@@ -43,13 +43,15 @@ describe.each(GENERATORS)('$name', (generator) => {
 	});
 });
 
-it('the recipes only embed lessons and figures that the test blogs build', () => {
-	const blocks = blocksIn('Lessons and figures');
-	expect(blocks).toHaveLength(4);
-	for (const { content } of blocks) expect(markdownOf('embeds')).toContain(content);
+it('the test blogs embed the lesson and the figures of the manual', () => {
+	const manual = readFileSync('docs/embedding.md', 'utf8');
+	const figure = /<script type="text\/yaml">\n([^]*?) *<\/script>/.exec(manual)![1]!.replace(/^ {4}/gm, '');
+	const tags = manual.match(/<swarm-lab (?:lesson=|figure=|figure for=|drill for=)"[\w-]+"><\/swarm-lab>/g)!;
+	expect(tags).toHaveLength(4);
+	for (const code of [...tags, figure]) expect(markdownOf('embeds')).toContain(code);
 });
 
-it('the guide begins with the lines of a recipe', () => {
+it('the guide has the lines of a recipe', () => {
 	const guide = readFileSync('docs/bloggers.md', 'utf8').replace(/^ +/gm, '');
 	const { html, labFolder } = readRecipe('Hugo', 'tag');
 	expect(guide).toContain(`swarmlab site --posts --out ${labFolder}\n`);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Variant } from './recipes.ts';
 
 export interface Generator {
-	/** The generator's heading in docs/blog-recipes.md. */
+	/** The generator's heading in docs/reference/posts.md. */
 	name: string;
 	/** The packages to install: Debian package names, or npm packages with their versions. */
 	packages: { apt: string[] } | { npm: Record<string, string> };

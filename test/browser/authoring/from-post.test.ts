@@ -1,4 +1,4 @@
-// Tests turning a blog post into an embedded lab, with the commands and HTML in docs/lessons/from-a-post.md.
+// Tests turning a blog post into an embedded lab, with the commands and HTML in docs/reference/lesson-from.md.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { solve } from '../lessons/solve.ts';
 import { useSite } from '../support/site.ts';
 import { waitForMachines } from '../support/waits.ts';
 
-const MANUAL = readFileSync('docs/lessons/from-a-post.md', 'utf8');
+const MANUAL = readFileSync('docs/reference/lesson-from.md', 'utf8');
 const COMMAND = resolve('src/cli/swarmlab.mjs');
 const POSTS = 'test/testdata/posts';
 
@@ -27,7 +27,7 @@ const site = useSite(async () => {
 	const commands = MANUAL.match(/(?<=^\$ ).*/gm)!;
 	expect(commands).toHaveLength(3);
 	for (const command of commands) {
-		const words = command.replace('npx --no-install swarmlab ', '').split(' ');
+		const words = command.split(' ').slice(1);
 		await promisify(execFile)(process.execPath, [COMMAND, ...words], { cwd: root });
 	}
 	return join(root, 'public');
