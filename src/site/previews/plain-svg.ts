@@ -2,6 +2,7 @@
 // it works in an image, in a host page's shadow DOM and in a rasteriser.
 import { createHash } from 'node:crypto';
 import { parseHTML } from 'linkedom';
+import { parse, type Container } from 'postcss';
 import type { Tree } from '../../app/embed/loader/tree.ts';
 import type { Rendered } from '../stills/render-component.ts';
 import type { Picture, Theme } from './picture.ts';
@@ -19,8 +20,6 @@ const PAINTING = /^(?:fill|stroke|font-(?:size|weight|family)|text-(?:anchor|dec
 const NOT_DRAWN = /^(?:class|style|role|tabindex|on.*|aria-.*|data-.*)$/;
 /** Matches the selectors of states that a picture is never in. */
 const INTERACTIVE = /:(?:hover|focus|active)|::/;
-/** Matches one selector of a list. Commas in parentheses, which nest twice at most, don't end it. */
-const SELECTOR = /(?:[^,()]|\((?:[^()]|\([^()]*\))*\))+/g;
 /** The text style that the page's body gives its diagrams. */
 const BODY: Declarations = { 'font-family': 'var(--sans)', 'font-size': '13px', 'font-weight': '500' };
 /** The fonts of a picture, which can't use the page's web fonts. */
@@ -48,7 +47,7 @@ export function plainSvg({ html, styles }: Rendered, tokens: string): Picture | 
 	const classes: Picture['classes'] = {};
 
 	function convert(element: Element, inherited: Declarations): Tree[] {
-		const own = { ...cascade.get(element), ...declarationsOf(element.getAttribute('style') ?? '') };
+		const own = { ...cascade.get(element), ...declarationsOf(parse(element.getAttribute('style') ?? '')) };
 		const tag = element.localName.replace('clippath', 'clipPath');
 		if (own['display'] === 'none' || tag === 'title' || tag === 'desc') return [];
 		const variables = { ...inherited };
@@ -87,28 +86,28 @@ function cachedRulesOf(css: string): Rule[] {
 	return sheets.get(css)!;
 }
 
-/** Reads a stylesheet's top-level rules, one for each selector. */
+/** Reads a stylesheet's top-level rules, one for each selector. A picture has no media queries or animations. */
 function rulesOf(css: string): Rule[] {
-	const plain = css.replace(/\/\*[^]*?\*\//g, '').replace(/@[^{@]*\{(?:[^{}]*\{[^{}]*\})*[^{}]*\}/g, '');
-	return [...plain.matchAll(/(?<=^|\})([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors, body]) =>
-		[...selectors!.match(SELECTOR)!]
-			.filter((selector) => !INTERACTIVE.test(selector))
-			.map((selector) => ({
-				selector: selector.trim(),
-				specificity: specificityOf(selector),
-				needs: selector.split('(')[0]!.match(/(?<=\.)[\w-]+/g) ?? [],
-				declarations: declarationsOf(body!)
-			}))
-	);
+	return parse(css)
+		.nodes.filter((node) => node.type === 'rule')
+		.flatMap((rule) =>
+			rule.selectors
+				.filter((selector) => !INTERACTIVE.test(selector))
+				.map((selector) => ({
+					selector,
+					specificity: specificityOf(selector),
+					needs: selector.split('(')[0]!.match(/(?<=\.)[\w-]+/g) ?? [],
+					declarations: declarationsOf(rule)
+				}))
+		);
 }
 
-function declarationsOf(css: string): Declarations {
+function declarationsOf({ nodes = [] }: Container): Declarations {
 	const declarations: Declarations = {};
-	for (const [, name, text] of css.matchAll(/(?<![\w-])([\w-]+)\s*:([^;]+)/g)) {
-		const value = text!.trim();
+	for (const { prop: name, value } of nodes.filter((node) => node.type === 'decl')) {
 		const [font, weight, size, family] = (name === 'font' && /^(\d+) ([\d.]+px)\S* (.*)/.exec(value)) || [];
 		if (font) Object.assign(declarations, { 'font-weight': weight, 'font-size': size, 'font-family': family });
-		else declarations[name!] = value;
+		else declarations[name] = value;
 	}
 	return declarations;
 }

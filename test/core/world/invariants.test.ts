@@ -1,7 +1,7 @@
 // Tests the swarm's invariants in unusual situations.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { InvariantChecker } from '../../../src/core/world/invariants.ts';
+import { InvariantChecker } from './invariants.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 

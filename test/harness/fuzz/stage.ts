@@ -1,7 +1,7 @@
 import { eraOf } from '../../../src/core/era/eras.ts';
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { InvariantChecker } from '../../../src/core/world/invariants.ts';
+import { InvariantChecker } from '../../core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { pick } from './words.ts';

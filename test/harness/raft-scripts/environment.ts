@@ -1,11 +1,5 @@
 import { changesFromText } from './changes.ts';
-import {
-	describeEntries,
-	describeMessage,
-	describeProgressMap,
-	describeReady,
-	describeRole
-} from '../../../src/core/raft/describe.ts';
+import { describeEntries, describeMessage, describeProgressMap, describeReady, describeRole } from './describe.ts';
 import { EMPTY_HARD_STATE } from '../../../src/core/raft/message.ts';
 import type { ConfState, Entry, Message, PeerId, Snapshot } from '../../../src/core/raft/message.ts';
 import { Raft } from '../../../src/core/raft/raft.ts';

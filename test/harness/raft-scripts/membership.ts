@@ -1,6 +1,6 @@
 import { changeMembers, initialProgress } from '../../../src/core/raft/confchange.ts';
 import type { Configuration } from '../../../src/core/raft/confchange.ts';
-import { describeProgressMap } from '../../../src/core/raft/describe.ts';
+import { describeProgressMap } from './describe.ts';
 import { ConfChangeRefused } from '../../../src/core/raft/errors.ts';
 import { changesFromText } from './changes.ts';
 import { NotModelled } from './not-modelled.ts';

@@ -1,7 +1,7 @@
 import { easeCubicIn, easeCubicInOut, easeCubicOut, interpolateNumber, line } from 'd3';
 import { tween } from './tween.ts';
 
-/** Animation durations, in real ms. They match the CSS variables --t-mark, --t-cut, --t-hop and --t-max. */
+/** Animation durations, in real ms. `mark` matches the CSS variable --t-mark. */
 export const TIMES = { mark: 240, cut: 320, hop: 420, max: 600 } as const;
 
 export const EASE = { out: easeCubicOut, in: easeCubicIn, inOut: easeCubicInOut } as const;

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../../core/formats/regex/escape.ts';
 import { CONTEXTS, HASH, NO_PASSWORD, passwordsIn, withoutLineEnd } from '../../../core/lesson/export/passwords.ts';
 
 export type Mask = (text: string) => string;
@@ -79,5 +80,4 @@ const unquoted = (value: string): string => withoutLineEnd(value.trim().replace(
 /** Returns false for a variable or a substitution, which doesn't show the secret. */
 const isLiteral = (value: string): boolean => value !== '' && !/^\$(?:[A-Z_]+|\{\w+\}|\(.*\))$/.test(value);
 
-const wholeWord = (word: string): RegExp =>
-	new RegExp(`(?<![A-Za-z\\d])${word.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}(?![A-Za-z\\d])`, 'g');
+const wholeWord = (word: string): RegExp => new RegExp(`(?<![A-Za-z\\d])${escapeRegExp(word)}(?![A-Za-z\\d])`, 'g');

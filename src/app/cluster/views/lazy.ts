@@ -20,8 +20,8 @@ export const VIEWPOINTS = new Lazy(() => import('./viewpoints.ts'));
  */
 export function viewsFor(session: Session | undefined, language: Language): ClusterViews | undefined {
 	if (!session || (!CLUSTER_VIEWS.loaded && session.phase !== 'live' && !session.stopped)) return undefined;
-	const stage = firstCommand.stageIn(session.facts);
-	if (stage === 'loading') return undefined;
+	const phase = firstCommand.phaseIn(session.facts);
+	if (phase === 'loading') return undefined;
 	const [views, texts] = [CLUSTER_VIEWS.current, LAZY_CLUSTER_TEXTS[language].current];
-	return stage === 'over' ? texts && views : undefined;
+	return phase === 'over' ? texts && views : undefined;
 }

@@ -1,4 +1,4 @@
-import type { Moment, TracedFacts } from '../../../core/lesson/guide/learner-actions.ts';
+import type { Milestone, TracedFacts } from '../../../core/lesson/guide/learner-actions.ts';
 import { environmentBefore } from '../../../core/lesson/guide/missing-actions.ts';
 import { lastUndoableAction } from '../../../core/lesson/guide/undoable-action.ts';
 import { waitsIn } from '../../../core/lesson/guide/waits.ts';
@@ -19,7 +19,7 @@ const PAUSE_MS = 250;
 /** Plays a lesson as the page does: commands are typed into terminals, and can be interrupted and undone. */
 export class TerminalPlay extends LessonPlay {
 	private readonly typist = new Typist(this);
-	private readonly moments: Moment[] = [];
+	private readonly moments: Milestone[] = [];
 	private seen = 0;
 
 	/** Starts a lesson at a step, as "Restart this step" does. */

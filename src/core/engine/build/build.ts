@@ -14,7 +14,7 @@ import type { Images } from '../images/images.ts';
 import { makeImage, type NewImageOptions } from '../images/make-image.ts';
 import { platformOf, platformOfMachine, platformText } from '../images/platform.ts';
 import { type ImageSource, PATH } from '../images/source.ts';
-import { BuildError, flagOf, parseTriggers, type Dialect, type Instruction, type Stage } from './dockerfile.ts';
+import { BuildError, flagOf, parseTriggers, type Dialect, type Instruction, type BuildStage } from './dockerfile.ts';
 
 /** State shared by all steps of one build. */
 export interface Build {
@@ -144,7 +144,7 @@ export function declaredArgs(
  * Returns the image or stage name in a stage's FROM, with variables expanded.
  * @throws BuildError
  */
-export function baseNameOf({ context }: Build, { base, from }: Stage, globals: Variables): string {
+export function baseNameOf({ context }: Build, { base, from }: BuildStage, globals: Variables): string {
 	const name = expand(base, globals);
 	if (name === '') throw new BuildError(`base name (${base}) should not be blank`, { at: from });
 	const platform = expand(flagOf(from, 'platform') ?? '', globals);
@@ -154,7 +154,7 @@ export function baseNameOf({ context }: Build, { base, from }: Stage, globals: V
 }
 
 /** Finds a stage by name or by index. */
-export function findStage(stages: readonly Stage[], name: string): Stage | undefined {
+export function findStage(stages: readonly BuildStage[], name: string): BuildStage | undefined {
 	return /^\d+$/.test(name) ? stages[Number(name)] : stages.findLast((stage) => stage.name === name.toLowerCase());
 }
 

@@ -15,7 +15,7 @@ import { draw, TIMING } from '../timings.ts';
 import { pullBase, resolveBase, type BaseImage } from './base-image.ts';
 import { baseNameOf, emptyImage, findStage, globalArgs, StageState, type Build } from './build.ts';
 import { copyFiles } from './copy.ts';
-import { BuildError, flagOf, suggestion, type Dockerfile, type Instruction, type Stage } from './dockerfile.ts';
+import { BuildError, flagOf, suggestion, type Dockerfile, type Instruction, type BuildStage } from './dockerfile.ts';
 import { commandOf, mountsOf, runCommand, withArgs, workingDirectoryLayer, type Command } from './run.ts';
 import { applySetting } from './settings.ts';
 import { inStep, sendEvent, transfer } from './steps.ts';
@@ -35,11 +35,11 @@ interface StageProgress {
 
 /** Simulates BuildKit, which builds only the stages that the target needs and caches the layer of each step. */
 export class BuildKit {
-	private readonly stages: readonly Stage[];
+	private readonly stages: readonly BuildStage[];
 	private readonly globals: Variables;
 	private readonly bases = new Map<string, BaseImage>();
 	private readonly pulled = new Set<BaseImage>();
-	private readonly built = new Map<Stage, StageProgress>();
+	private readonly built = new Map<BuildStage, StageProgress>();
 	private hasContext = false;
 
 	constructor(
@@ -69,7 +69,7 @@ export class BuildKit {
 	 * Resolves the base images that the target stage depends on.
 	 * @returns the target and the stages it depends on, in Dockerfile order
 	 */
-	private *resolve(last: Stage): Process<Stage[]> {
+	private *resolve(last: BuildStage): Process<BuildStage[]> {
 		const needed = new Set([last]);
 		for (const stage of needed) {
 			const uses: [string, Instruction][] = [[baseNameOf(this.build, stage, this.globals), stage.from]];
@@ -88,7 +88,7 @@ export class BuildKit {
 		return [...needed].sort((a, b) => a.index - b.index);
 	}
 
-	private *buildStage(stage: Stage): Process<void> {
+	private *buildStage(stage: BuildStage): Process<void> {
 		const { build } = this;
 		const name = baseNameOf(build, stage, this.globals);
 		const earlier = findStage(this.stages.slice(0, stage.index), name);
@@ -281,7 +281,7 @@ export class BuildKit {
 	}
 }
 
-function nameOf({ name, index }: Stage): string {
+function nameOf({ name, index }: BuildStage): string {
 	return name || `stage-${index}`;
 }
 

@@ -9,7 +9,7 @@ import { loginFor } from '../../formats/registry-auth.ts';
 import { draw, TIMING } from '../timings.ts';
 import { baseNameOf, emptyImage, findStage, globalArgs, StageState, type Build } from './build.ts';
 import { copyFiles } from './copy.ts';
-import { BuildError, flagOf, parseTriggers, type Dockerfile, type Instruction, type Stage } from './dockerfile.ts';
+import { BuildError, flagOf, parseTriggers, type Dockerfile, type Instruction, type BuildStage } from './dockerfile.ts';
 import { commandOf, runCommand, withArgs, workingDirectoryLayer } from './run.ts';
 import { applySetting } from './settings.ts';
 
@@ -18,8 +18,8 @@ import { applySetting } from './settings.ts';
  * serve as its cache. Source: moby builder/dockerfile.
  */
 export class ClassicBuilder {
-	private readonly stages: readonly Stage[];
-	private readonly results = new Map<Stage, StoredImage | undefined>();
+	private readonly stages: readonly BuildStage[];
+	private readonly results = new Map<BuildStage, StoredImage | undefined>();
 	private globals: Variables = new Map();
 	/** The image created by the last step, or undefined right after `FROM scratch`. */
 	private current: StoredImage | undefined;
@@ -69,7 +69,7 @@ export class ClassicBuilder {
 		if (build.options.isQuiet) build.send({ stream: `${image.id}\n` });
 	}
 
-	private *buildStage(stage: Stage): Process<void> {
+	private *buildStage(stage: BuildStage): Process<void> {
 		const { build } = this;
 		this.printStep(stage.from);
 		const name = baseNameOf(build, stage, this.globals);
@@ -90,7 +90,7 @@ export class ClassicBuilder {
 	}
 
 	/** Resolves a name to the result of an earlier stage or to an image, which is pulled if necessary. */
-	private *imageNamed(name: string, { index }: Stage): Process<StoredImage | undefined> {
+	private *imageNamed(name: string, { index }: BuildStage): Process<StoredImage | undefined> {
 		const { context, images, options } = this.build;
 		const stage = findStage(this.stages.slice(0, index), name);
 		if (stage) return this.results.get(stage);
@@ -104,7 +104,7 @@ export class ClassicBuilder {
 		return images.get(name);
 	}
 
-	private *dispatch(stage: Stage, state: StageState, instruction: Instruction): Process<void> {
+	private *dispatch(stage: BuildStage, state: StageState, instruction: Instruction): Process<void> {
 		const { build } = this;
 		const { name } = instruction;
 		if (name === 'RUN') return yield* this.runStep(state, instruction);

@@ -25,7 +25,7 @@ interface HereDocument {
 	expands: boolean;
 }
 
-export interface Stage {
+export interface BuildStage {
 	index: number;
 	/** The name after AS in lower case, or '' if the stage is unnamed. */
 	name: string;
@@ -38,7 +38,7 @@ export interface Stage {
 export interface Dockerfile {
 	/** The ARGs before the first FROM. */
 	args: readonly Instruction[];
-	stages: readonly Stage[];
+	stages: readonly BuildStage[];
 }
 
 /** An error that aborts a build. */
@@ -94,7 +94,7 @@ export function parseDockerfile(text: string, dialect: Dialect): Dockerfile {
 	if (instructions.length === 0)
 		throw new BuildError(`${dialect.isBuildKit ? '' : 'failed to parse Dockerfile: '}file with no instructions`);
 	const args: Instruction[] = [];
-	const stages: (Stage & { instructions: Instruction[] })[] = [];
+	const stages: (BuildStage & { instructions: Instruction[] })[] = [];
 	for (const instruction of instructions) {
 		const stage = stages.at(-1);
 		if (instruction.name === 'FROM') {

@@ -1,5 +1,5 @@
 import { jsonList, splitWords } from '../images/dockerfile-words.ts';
-import type { Instruction, Stage } from './dockerfile.ts';
+import type { Instruction, BuildStage } from './dockerfile.ts';
 
 const SECRET = /(_|^)(apikey|auth|credentials?|key|password|pword|passwd|secret|token)(_|$)/i;
 const NO_SECRET = /(_|^)(public|file|version)(_|$)/i;
@@ -8,7 +8,7 @@ const NO_SECRET = /(_|^)(public|file|version)(_|$)/i;
  * Returns a Dockerfile's lint warnings. Only the most common rules are implemented. Source: buildkit
  * frontend/dockerfile/linter/ruleset.go.
  */
-export function warningsOf(stages: readonly Stage[]): string[] {
+export function warningsOf(stages: readonly BuildStage[]): string[] {
 	return stages.flatMap(({ from, instructions }) => {
 		const hasShell = instructions.some(({ name }) => name === 'SHELL');
 		return [from, ...instructions].flatMap((instruction) =>

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../formats/regex/escape.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { regexOf, type Regex } from '../../formats/regex/regex.ts';
 
@@ -456,7 +457,7 @@ function globPattern(glob: string): Regex {
 			i = end;
 		} else {
 			const literal = c === '\\' && i + 1 < glob.length ? glob[++i]! : c;
-			pattern += literal.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+			pattern += escapeRegExp(literal);
 		}
 	}
 	return regexOf(`^${pattern}$`, 's');

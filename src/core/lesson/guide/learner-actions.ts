@@ -6,7 +6,7 @@ import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts'
 import type { UserInput } from '../../view/diagnosis/problem.ts';
 
 /** The start of a command or step, or a fault. `text` is the command line, the step's number or the fault. */
-export interface Moment {
+export interface Milestone {
 	t: number;
 	seq: number;
 	kind: 'command' | 'step' | 'fault';
@@ -16,7 +16,7 @@ export interface Moment {
 /** What the page knows about the present. */
 export interface StepFacts {
 	cluster: ClusterView;
-	timeline: { moments: readonly Moment[] };
+	timeline: { moments: readonly Milestone[] };
 	lessonState: LessonState | undefined;
 }
 
@@ -35,7 +35,7 @@ export interface LearnerAction {
 }
 
 /** Returns all commands and faults in a lesson's timeline, in chronological order. */
-export function learnerActionsIn(moments: readonly Moment[], commands: readonly CommandView[]): LearnerAction[] {
+export function learnerActionsIn(moments: readonly Milestone[], commands: readonly CommandView[]): LearnerAction[] {
 	let step = 0;
 	let count = 0;
 	return moments.flatMap(({ kind, t, seq, text }): LearnerAction[] => {

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../formats/regex/escape.ts';
 import { FileError } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
@@ -109,12 +110,7 @@ function compile(patterns: readonly string[], options: Options, preset: string):
 	const kind = options.last('EFGP') ?? preset;
 	const source = patterns
 		.map((pattern) => {
-			const one =
-				kind === 'F'
-					? pattern.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-					: kind === 'P'
-						? pattern
-						: posixRegex(pattern, kind === 'E');
+			const one = kind === 'F' ? escapeRegExp(pattern) : kind === 'P' ? pattern : posixRegex(pattern, kind === 'E');
 			return options.has('x') ? `^(?:${one})$` : options.has('w') ? `(?<!\\w)(?:${one})(?!\\w)` : one;
 		})
 		.concat(patterns.length === 0 ? ['(?!)'] : [])

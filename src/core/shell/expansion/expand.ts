@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../formats/regex/escape.ts';
 import type { HereDoc, ParsedScript, Word, WordPart } from 'unbash';
 import { requireMemory, WORD_SIZE } from '../../sim/limits/limits.ts';
 import { spend, type Process } from '../../sim/process.ts';
@@ -51,9 +52,7 @@ export function* expandPattern(shell: Interpreter, word: Word): Process<string> 
 /** Expands a word into a regular expression for `[[ =~ ]]`. Quoted characters match literally. */
 export function* expandRegex(shell: Interpreter, word: Word): Process<string> {
 	const pieces = yield* expandPieces(shell, word, UNQUOTED);
-	return pieces
-		.map((piece) => (piece.isQuoted ? piece.text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : piece.text))
-		.join('');
+	return pieces.map((piece) => (piece.isQuoted ? escapeRegExp(piece.text) : piece.text)).join('');
 }
 
 /** Expands the body of a here-document. */

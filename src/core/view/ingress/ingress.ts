@@ -25,7 +25,7 @@ export interface IngressViewModel {
 	 * The diagram's columns: one per hop of the request, with all possible targets of that hop. Without a request, they
 	 * show a port and its tasks.
 	 */
-	stages: Stage[];
+	stages: IngressStage[];
 	/**
 	 * Counts of requests between adjacent columns. `from` and `to` are `Stop` keys. `failures` counts the learner's
 	 * requests that failed on this link, which aren't part of `count`.
@@ -74,7 +74,7 @@ export interface IngressRequest extends Pick<JourneyView, 'by' | 'from' | 'site'
 	seq: number | undefined;
 }
 
-export interface Stage {
+export interface IngressStage {
 	kind: 'client' | 'port' | 'tasks';
 	/** Name of the service or standalone container, or the requested name if it didn't resolve. */
 	name: string;
@@ -275,14 +275,14 @@ function stopAt(machine: string, name: string, rest: Partial<Stop>): Stop {
 	return { key: `${machine} ${name}`, machine, name, isAbsent: false, isChosen: false, count: 0, ...rest };
 }
 
-function portStage(port: number, published: readonly PublishedPort[]): Stage {
+function portStage(port: number, published: readonly PublishedPort[]): IngressStage {
 	const stops = (published[0]?.nodes ?? []).map(({ machine }, i) =>
 		stopAt(machine, String(port), { isAbsent: !published.some(({ nodes }) => isOpen(nodes[i]!.state)) })
 	);
 	return { kind: 'port', name: '', port, rule: published[0]?.mode ?? '', isService: false, stops };
 }
 
-function taskStage(service: string, port: number, nodes: readonly NodeRow[], chosenId = ''): Stage {
+function taskStage(service: string, port: number, nodes: readonly NodeRow[], chosenId = ''): IngressStage {
 	const stops = nodes.flatMap(({ mark, tasks }) =>
 		tasks
 			.filter((task) => task.service === service && (isShown(task) || task.id === chosenId))
@@ -291,7 +291,7 @@ function taskStage(service: string, port: number, nodes: readonly NodeRow[], cho
 	return { kind: 'tasks', name: service, port, rule: '', isService: service !== '', stops };
 }
 
-function idleStages(port: PublishedPort | undefined, nodes: readonly NodeRow[]): Stage[] {
+function idleStages(port: PublishedPort | undefined, nodes: readonly NodeRow[]): IngressStage[] {
 	return port ? [portStage(port.port, [port]), taskStage(port.service, port.target, nodes)] : [];
 }
 
@@ -300,10 +300,10 @@ function stagesOf(
 	ports: readonly PublishedPort[],
 	nodes: readonly NodeRow[],
 	view: ClusterView
-): Stage[] {
+): IngressStage[] {
 	const { from, path, address } = flight;
 	const client = stopAt(from.machine, from.name, { isChosen: true, request: flight });
-	const stages = path.map((hop, i): Stage => {
+	const stages = path.map((hop, i): IngressStage => {
 		const { to, port, service } = hop;
 		if (to?.kind === 'machine') {
 			const rule = path[i + 1]?.rule;
@@ -335,7 +335,7 @@ function stagesOf(
 
 /** Adds the other machines that have tried the same container address, because it means something else on each. */
 function addOtherSenders(
-	[clients, targets]: readonly Stage[],
+	[clients, targets]: readonly IngressStage[],
 	flight: IngressRequest,
 	all: readonly IngressRequest[]
 ): void {
@@ -352,7 +352,7 @@ function addOtherSenders(
 	}
 }
 
-function countAnswers(stages: readonly Stage[], ways: readonly JourneyView[]): void {
+function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyView[]): void {
 	const slotOf = (name: string, service: string, machine: string): string =>
 		service !== '' && /^\.\d+$/.test(name.slice(service.length)) ? name : `${service || name} ${machine}`;
 	const counts = new Map<string, number>();
@@ -368,7 +368,7 @@ function countAnswers(stages: readonly Stage[], ways: readonly JourneyView[]): v
 	}
 }
 
-function trafficOf(stages: readonly Stage[], ways: readonly JourneyView[]): IngressViewModel['traffic'] {
+function trafficOf(stages: readonly IngressStage[], ways: readonly JourneyView[]): IngressViewModel['traffic'] {
 	const keys = new Set(stages.flatMap(({ stops }) => stops.map(({ key }) => key)));
 	const links = new Map<string, IngressViewModel['traffic'][number]>();
 	for (const way of ways.filter((one) => one.count > 0 && (one.by !== 'visitor' || !failureOf(one)))) {

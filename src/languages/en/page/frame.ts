@@ -1,7 +1,6 @@
 import { units } from './phrases.ts';
 
 export const frame = {
-	product: 'swarmlab',
 	skip: { lesson: 'Skip to lesson', terminal: 'Skip to terminal', diagram: 'Skip to diagram' },
 	top: {
 		contents: 'Contents',

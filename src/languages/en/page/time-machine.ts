@@ -5,7 +5,6 @@ export const timeMachine = {
 	/** Short label for the undo button. */
 	undoShort: 'Undo',
 	redo: 'Redo',
-	nothingToUndo: "There's nothing to undo yet.",
 	toNow: 'Back to the present',
 	goOn: 'Go on from here',
 	looking: (then: string): string => `You're looking at ${then}.`,

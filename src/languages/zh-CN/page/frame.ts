@@ -2,9 +2,8 @@ import type { PageTexts } from '../../en/page.ts';
 
 export const frame: Pick<
 	PageTexts,
-	'product' | 'skip' | 'top' | 'pane' | 'languageMissing' | 'fileMissing' | 'notStarted' | 'storage' | 'live'
+	'skip' | 'top' | 'pane' | 'languageMissing' | 'fileMissing' | 'notStarted' | 'storage' | 'live'
 > = {
-	product: 'swarmlab',
 	skip: { lesson: '跳到课程', terminal: '跳到终端', diagram: '跳到图示' },
 	top: {
 		contents: '目录',

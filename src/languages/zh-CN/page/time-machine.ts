@@ -6,7 +6,6 @@ export const timeMachine: TimeMachineTexts = {
 	undo: '撤销上一条命令、故障或编辑',
 	undoShort: '撤销',
 	redo: '重做',
-	nothingToUndo: '还没有可以撤销的操作。',
 	toNow: '回到现在',
 	goOn: '从这里继续',
 	looking: (then) => `你正在查看 ${then}。`,

@@ -1,6 +1,6 @@
 import { max, scaleLinear } from 'd3';
 import { isBlocked, type FirewallGate } from '../../../../core/view/ingress/access.ts';
-import type { IngressRequest, IngressViewModel, Stage, Stop } from '../../../../core/view/ingress/ingress.ts';
+import type { IngressRequest, IngressViewModel, IngressStage, Stop } from '../../../../core/view/ingress/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { RowHead } from '../glyphs/machine-row.ts';
@@ -41,7 +41,7 @@ export interface Lane extends Box {
 
 export interface PlacedStop extends Box {
 	stop: Stop;
-	kind: Stage['kind'];
+	kind: IngressStage['kind'];
 	label: string;
 	/** Length, in px, of the bar that shows the request count. */
 	bar: number;
@@ -79,14 +79,14 @@ export const tagWidth = (tag: string): number => Math.ceil(textWidth(tag, NOTE_P
  * Returns the width of a client, port or task box. Task boxes reserve space for a two-digit count, so the first
  * requests don't change the layout.
  */
-export function stopWidth({ kind }: Stage, stop: Stop, label: string): number {
+export function stopWidth({ kind }: IngressStage, stop: Stop, label: string): number {
 	const counted = kind === 'tasks' ? 6 + 6.6 * Math.max(3, countText(stop).length) : 0;
 	const count = stop.tag ? tagWidth(stop.tag) : counted;
 	return Math.ceil((stop.task ? STOP.afterIcon : STOP.inset) + textWidth(label, STOP.px, 'mono') + count + STOP.inset);
 }
 
 /** Returns a scale that maps a request count to a bar length, for boxes of the given width. */
-export function barScale({ stops }: Stage, width: number): (count: number) => number {
+export function barScale({ stops }: IngressStage, width: number): (count: number) => number {
 	return scaleLinear([0, Math.max(1, max(stops, ({ count }) => count) ?? 0)], [0, width - 6]);
 }
 
@@ -111,7 +111,7 @@ export function endsAtGate({ flight, stages }: IngressViewModel, stage: number):
 }
 
 /** Returns the title and subtitle of a stage's column. */
-export function headOf(stage: Stage, texts: ClusterTexts['ingress']): [title: string, note: string] {
+export function headOf(stage: IngressStage, texts: ClusterTexts['ingress']): [title: string, note: string] {
 	const { kind, name, port, rule, image } = stage;
 	if (kind === 'client') return [texts.heads.client, name];
 	if (kind === 'port') return [texts.heads.port, texts.rules[rule]];

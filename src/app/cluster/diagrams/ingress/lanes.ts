@@ -5,7 +5,7 @@ import {
 	isOpen,
 	type IngressViewModel,
 	type PublishedPort,
-	type Stage,
+	type IngressStage,
 	type Stop
 } from '../../../../core/view/ingress/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
@@ -64,7 +64,7 @@ export const NAMINGS: readonly Naming[] = [
 ];
 
 interface Column {
-	stage: Stage;
+	stage: IngressStage;
 	head: [string, string];
 	labelOf: Naming;
 	byLane: Map<string, Stop[]>;
@@ -300,7 +300,7 @@ function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, t
 		isChosen: false,
 		count: 0
 	}));
-	const stage: Stage = { kind: 'port', name: '', port, rule: mode, isService: false, stops };
+	const stage: IngressStage = { kind: 'port', name: '', port, rule: mode, isService: false, stops };
 	const head: Column['head'] = [texts.heads.other, `→ ${service}:${target}`];
 	const box = max(stops, (stop) => stopWidth(stage, stop, name)) ?? 0;
 	const byLane = groupBy(stops, ({ machine }) => machine);

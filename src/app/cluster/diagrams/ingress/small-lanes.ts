@@ -1,6 +1,6 @@
 import { linkHorizontal, max } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
-import type { IngressViewModel, Stage, Stop } from '../../../../core/view/ingress/ingress.ts';
+import type { IngressViewModel, IngressStage, Stop } from '../../../../core/view/ingress/ingress.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { inRowOrder, ROW_HEADS } from '../glyphs/machine-row.ts';
 import type { Extent } from '../layout/boxes.ts';
@@ -96,7 +96,7 @@ export function smallLaneLayout(
 		const lane = { x: MARGIN, y: top + i * pitch, width: space.width - 2 * MARGIN, height: pitch - LANE.gap };
 		layout.lanes.push({ ...lane, mark, head, texts: { near: [], far: [] }, farX: 0 });
 		const y = lane.y + (lane.height - height) / 2;
-		const put = (stop: Stop, kind: Stage['kind'], label: string, x: number, width: number): number =>
+		const put = (stop: Stop, kind: IngressStage['kind'], label: string, x: number, width: number): number =>
 			layout.stops.push({ stop, kind, label, x, y, width, height, bar: 0 });
 		const port = ports.stops.find(({ machine }) => machine === mark.machine);
 		if (port) put(port, 'port', port.name, portX, portWidth);

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../../formats/regex/escape.ts';
 import { regexOf, type Regex } from '../../../formats/regex/regex.ts';
 import { SqlError } from './error.ts';
 import type { Column, Expression, Value } from './statement.ts';
@@ -204,10 +205,7 @@ export function compare(
 }
 
 function likePattern(pattern: string, dialect: Dialect): Regex {
-	const source = pattern
-		.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
-		.replace(/%/g, '.*')
-		.replace(/_/g, '.');
+	const source = escapeRegExp(pattern).replace(/%/g, '.*').replace(/_/g, '.');
 	return regexOf(`^${source}$`, dialect === 'mysql' ? 'isu' : 'su');
 }
 

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../../formats/regex/escape.ts';
 import { addressOf, type ClusterShape } from '../../../world/cluster-shape.ts';
 import type { ProjectFolderTexts } from './texts.ts';
 
@@ -9,7 +10,6 @@ export interface Setting {
 	pattern: RegExp;
 }
 
-const escapeRegExp = (text: string): string => text.replace(/[^\w\s]/g, '\\$&');
 export const variableOf = (machine: string): string => machine.toUpperCase().replace(/\W/g, '_');
 export const domainOf = ({ machines }: ClusterShape): string | undefined =>
 	machines

@@ -1,5 +1,5 @@
-import type { TracedEvent } from '../sim/trace.ts';
-import type { World } from './world.ts';
+import type { TracedEvent } from '../../../src/core/sim/trace.ts';
+import type { World } from '../../../src/core/world/world.ts';
 
 /**
  * Checks Raft's safety invariants against the trace: each term has at most one leader, and all managers apply the same

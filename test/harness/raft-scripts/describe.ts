@@ -1,9 +1,17 @@
 /** Formats Raft state in etcd's text format, for tests and debugging. */
-import type { ConfChange, ConfState, Entry, HardState, Message, PeerId, Snapshot } from './message.ts';
-import { NONE } from './message.ts';
-import type { Progress } from './progress.ts';
-import type { Ready, SoftState } from './ready.ts';
-import type { Role } from './trace.ts';
+import type {
+	ConfChange,
+	ConfState,
+	Entry,
+	HardState,
+	Message,
+	PeerId,
+	Snapshot
+} from '../../../src/core/raft/message.ts';
+import { NONE } from '../../../src/core/raft/message.ts';
+import type { Progress } from '../../../src/core/raft/progress.ts';
+import type { Ready, SoftState } from '../../../src/core/raft/ready.ts';
+import type { Role } from '../../../src/core/raft/trace.ts';
 
 /** Formats a peer ID in hexadecimal, as etcd does in "1->a MsgApp". */
 export function describeId(id: PeerId): string {
