@@ -27,11 +27,12 @@ const anchorsOf = (page: string): string[] =>
 			.replaceAll(' ', '-')
 	);
 
+const words = (page: string): number =>
+	readFileSync(page, 'utf8')
+		.split(/\s+/)
+		.filter((word) => /\w/.test(word)).length;
+
 test('no page of the manual has more than 2,000 words', () => {
-	const words = (page: string): number =>
-		readFileSync(page, 'utf8')
-			.split(/\s+/)
-			.filter((word) => /\w/.test(word)).length;
 	console.log(`${PAGES.length} pages, with up to ${Math.max(...PAGES.map(words))} words`);
 	expect(PAGES.length).toBeGreaterThan(0);
 	expect(PAGES.filter((page) => words(page) > 2000)).toEqual([]);
@@ -53,4 +54,14 @@ test('every link points to an existing file and heading', () => {
 	console.log(`${links.length} links`);
 	expect(links.length).toBeGreaterThan(0);
 	expect(broken).toEqual([]);
+});
+
+test('the index lists every page of the manual', () => {
+	const listed = (readFileSync('docs/README.md', 'utf8').match(/(?<=\]\()[^)#]+/g) ?? []).map((link) =>
+		join('docs', link)
+	);
+	const pages = inside('docs').filter((path) => path.endsWith('.md') && path !== join('docs', 'README.md'));
+	console.log(`${pages.length} pages with ${pages.reduce((sum, page) => sum + words(page), 0)} words`);
+	expect(pages.length).toBeGreaterThan(0);
+	expect(pages.filter((page) => !listed.includes(page))).toEqual([]);
 });

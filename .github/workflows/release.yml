@@ -1,4 +1,4 @@
-# A version tag runs the tests, and then publishes the package and the site (docs/releasing.md).
+# A version tag runs the tests, and then publishes the package and the site (docs/contributing/maintaining.md).
 name: Release
 
 on:

@@ -37,7 +37,7 @@ type Parsed =
  */
 export type ScriptStep = Parsed & { line: number; source: string; mayBeComment: boolean };
 
-/** Parses a script file (see docs/scripts.md), ignoring trailing whitespace. */
+/** Parses a script file (see docs/reference/scripts.md), ignoring trailing whitespace. */
 export function parseScript(text: string): ScriptStep[] {
 	const lines = text.split('\n').map((line) => line.trimEnd());
 	const steps = readScript(lines, (i) => i + 1).flatMap((one): ScriptStep[] => {

@@ -4,7 +4,7 @@ import { parseErrorEntries } from '../../src/core/lesson/errors/read-entries.ts'
 import { readErrors } from '../../src/site/errors/read-errors.ts';
 import { proseOf } from './printed.ts';
 
-const EXAMPLE = /```yaml\n([^]*?)```/.exec(readFileSync('docs/lessons/errors.md', 'utf8'))![1]!;
+const EXAMPLE = /```yaml\n([^]*?)```/.exec(readFileSync('docs/contributing/extending.md', 'utf8'))![1]!;
 const parse = (text: string): ReturnType<typeof parseErrorEntries> =>
 	parseErrorEntries([{ topic: 'networks', file: 'networks.yaml', text }], 'zh-CN');
 

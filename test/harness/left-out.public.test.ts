@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { descriptionFile, readDescription } from './api-description/description.ts';
 import { leftOutPage, routesPage } from './left-out.ts';
 
-const page = (name: string): string => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');
+const page = (name: string): string => readFileSync(new URL(`../../docs/reference/${name}`, import.meta.url), 'utf8');
 
-test('docs/left-out.md is up to date (regenerate it with npx --no-install swarmlab left-out)', () => {
+test('docs/reference/left-out.md is up to date (regenerate it with npx --no-install swarmlab left-out)', () => {
 	const { text, commands, flags } = leftOutPage();
 	console.log(`${commands} commands and ${flags} flags are left out`);
 	expect(page('left-out.md')).toBe(text);
@@ -13,7 +13,7 @@ test('docs/left-out.md is up to date (regenerate it with npx --no-install swarml
 	expect(flags).toBeGreaterThan(0);
 });
 
-test('docs/api-routes.md is up to date (regenerate it with npx --no-install swarmlab left-out)', () => {
+test('docs/reference/api-routes.md is up to date (regenerate it with npx --no-install swarmlab left-out)', () => {
 	const { text, served, total } = routesPage(readDescription(descriptionFile('1.50')));
 	console.log(`${served} of ${total} routes of API 1.50 are served`);
 	expect(page('api-routes.md')).toBe(text);

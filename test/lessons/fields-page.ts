@@ -63,6 +63,10 @@ export function fieldsPage(): string {
 		HEAD,
 		table(plain),
 		...all.filter((one) => !plain.includes(one)).flatMap((one) => section(one.name, typeOf(one), about(one))),
-		...section('test', exported(TEST, 'TestFacts'), 'Only in incidents, and in goals with a [test](challenges.md).')
+		...section(
+			'test',
+			exported(TEST, 'TestFacts'),
+			'Only in incidents, and in goals with a [test](goals.md#challenges).'
+		)
 	].join('\n\n')}\n`;
 }

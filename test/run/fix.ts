@@ -30,9 +30,9 @@ const { leftOutPage, routesPage } = await import('../harness/left-out.ts');
 const { fieldsPage } = await import('../lessons/fields-page.ts');
 
 update('docs/lessons/fields.md', fieldsPage());
-update('docs/left-out.md', leftOutPage().text);
-if (HAS_DESCRIPTION) update('docs/api-routes.md', routesPage(readDescription(descriptionFile('1.50'))).text);
-else console.log("docs/api-routes.md wasn't checked. That needs `npm run test:data`.");
+update('docs/reference/left-out.md', leftOutPage().text);
+if (HAS_DESCRIPTION) update('docs/reference/api-routes.md', routesPage(readDescription(descriptionFile('1.50'))).text);
+else console.log("docs/reference/api-routes.md wasn't checked. That needs `npm run test:data`.");
 
 try {
 	const { COURSE, courseLesson } = await import('../lessons/course.ts');

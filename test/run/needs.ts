@@ -101,7 +101,7 @@ export const NEEDS = {
 	},
 	shared: {
 		what: 'the extracts in ../shared',
-		remedy: "They aren't published (docs/test-data.md).",
+		remedy: "They aren't published (docs/contributing/maintaining.md).",
 		provide: hasShared,
 		isReference: true
 	}

@@ -1,4 +1,4 @@
-/** Size limits for lessons. They're documented for authors in docs/limits.md. */
+/** Size limits for lessons. They're documented for authors in docs/reference/limits.md. */
 export const LESSON_LIMITS = {
 	/** Maximum number of characters that the aliases in a YAML document may expand to. */
 	aliases: 1_000_000,

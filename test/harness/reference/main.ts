@@ -1,4 +1,4 @@
-// `npm run test:data` downloads the public test data of other projects (docs/test-data.md).
+// `npm run test:data` downloads the public test data of other projects (docs/contributing/maintaining.md).
 import { join, relative } from 'node:path';
 import { filesIn } from '../../../src/site/file-list.ts';
 import { download } from './download.ts';

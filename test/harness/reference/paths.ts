@@ -1,4 +1,4 @@
-// Locations of other projects' test data (docs/test-data.md).
+// Locations of other projects' test data (docs/contributing/maintaining.md).
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 

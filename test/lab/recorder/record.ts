@@ -1,4 +1,4 @@
-// Runs scripts (docs/scripts.md) in the emulated lab, and records them:
+// Runs scripts (docs/reference/scripts.md) in the emulated lab, and records them:
 //   RECDIR=test/recordings/data-path npm run lab -- --vm test/lab/recorder/record.ts SCRIPT…
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

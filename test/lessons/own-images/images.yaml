@@ -1,4 +1,4 @@
-# Every key that docs/lessons/images.md names; en.md beside it looks at what each does.
+# Every key that docs/lessons/machines.md names; en.md beside it looks at what each does.
 example/shop:v1,latest:
   size: 40
   port: 8080

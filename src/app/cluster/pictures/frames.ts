@@ -1,6 +1,6 @@
 import type { Reel } from '../film/reel.ts';
 
-/** The limits of a GIF. docs/limits.md states them. */
+/** The limits of a GIF. docs/reference/limits.md states them. */
 export const MAX_FRAMES = 100;
 export const MAX_MEGABYTES = 5;
 /** The shortest time between two frames, in ms. */

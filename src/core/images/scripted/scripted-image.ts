@@ -10,7 +10,7 @@ import type * as Code from './scripted-programs.ts';
 const scriptedModule = new LazyModule<typeof Code>("the lesson's images");
 
 /**
- * An image defined by a lesson's images.yaml (see docs/lessons/images.md). It's plain data, so that it can be stored in
+ * An image defined by a lesson's images.yaml (see docs/lessons/machines.md). It's plain data, so that it can be stored in
  * recordings. Its texts can use the placeholders `{container}`, `{version}` and `{path}`, and the names of its
  * settings, files and calls.
  * The image ID is a hash of this object, so any new field must be omitted unless the lesson sets it.

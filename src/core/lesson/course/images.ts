@@ -2,7 +2,7 @@ import type { ScriptedImage } from '../../world/cluster-shape.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
 import { readInputs, readReply } from './image-inputs.ts';
 
-/** The settings of an image; docs/lessons/images.md explains them. */
+/** The settings of an image; docs/lessons/machines.md explains them. */
 export const IMAGE_KEYS = [
 	'size',
 	'port',

@@ -14,7 +14,7 @@ export const ERROR_TOPICS = [
 ] as const;
 export type ErrorTopic = (typeof ERROR_TOPICS)[number];
 
-/** An error message with its explanation, in one language (docs/lessons/errors.md). */
+/** An error message with its explanation, in one language (docs/contributing/extending.md). */
 export interface ErrorEntry {
 	id: string;
 	topic: ErrorTopic;

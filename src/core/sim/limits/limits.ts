@@ -1,6 +1,6 @@
 import { runningProc, Signal } from '../process.ts';
 
-/** The simulation's resource limits. See docs/limits.md. */
+/** The simulation's resource limits. See docs/reference/limits.md. */
 export const LIMITS = {
 	/** Maximum memory of one process, in characters. */
 	memory: 1 << 26,
