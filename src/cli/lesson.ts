@@ -43,6 +43,7 @@ export const LESSON_OPTIONS: readonly OptionRow[] = [
 	{ name: 'curious', text: 'test: also play each step off its path, and check that the page leads back' },
 	{ name: 'figure', value: 'ID,…', text: 'test: only play these figures' },
 	{ name: 'steps', text: 'test, lint: also print the words, commands and minutes of each step' },
+	{ name: 'verbose', text: 'test: also print what was checked, and how often' },
 	{ name: 'json', text: 'test, lint: print the reports as JSON' },
 	{
 		name: 'chapter',
@@ -155,7 +156,7 @@ async function checkLessons(verb: 'test' | 'lint', paths: readonly string[], opt
 		return count === 0 ? 0 : 1;
 	}
 	process.stdout.write(reports.map(renderResults).join(''));
-	if (verb === 'test' && !only && lessons.some(({ isEssay }) => !isEssay) && mistakes.length === 0)
+	if (verb === 'test' && options.has('verbose') && mistakes.length === 0)
 		process.stdout.write(`${renderReports(reports)}\n${renderTally(reports)}\n`);
 	if (options.has('steps')) process.stdout.write(`${renderSteps(reports)}\n`);
 	for (const { needless } of reports) for (const text of needless) process.stdout.write(`Note: ${located(text)}\n`);

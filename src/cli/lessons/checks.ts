@@ -10,7 +10,7 @@ export const CHECKS = {
 	'CI-8': 'the solutions work with other seeds',
 	'CI-9': 'jumping to a step gives the same state as playing to it',
 	'CI-10': 'both languages have the same commands and goals',
-	'CI-11': "hints don't give commands away; links, images and the source are complete",
+	'CI-11': "hints don't give commands away; links and images are complete",
 	'CI-12': 'the solution needs each of its commands',
 	'CI-13': 'predictions stay open until it happens, and the right answer comes true',
 	'CI-14': 'each setting of a figure plays, and its claims are true'

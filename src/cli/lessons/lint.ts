@@ -47,11 +47,6 @@ export function lintLesson(lesson: Lesson, tally: Tally, unread: readonly number
 	});
 	for (const { line, problem, isWarning } of lesson.misfits ?? [])
 		if (!isWarning) problems.push(formatProblem(lesson, line, problem));
-	tally['CI-11']++;
-	if (lesson.source === '' && !lesson.isEssay)
-		problems.push(
-			formatProblem(lesson, 1, '`source` is empty. Give the URL of the article or talk that the lesson is based on.')
-		);
 	const minutes = steps.reduce((sum, step) => sum + step.minutes, 0);
 	if (minutes > lesson.minutes && !lesson.isEssay)
 		problems.push(

@@ -11,8 +11,6 @@ import { InputError } from '../../site/input-error.ts';
 import { withLesson } from './course-edit.ts';
 
 const FOLDER = 'lessons';
-/** Placeholder: authors put the URL of their source here. */
-const SOURCE = 'https://example.org/the-article-it-follows';
 
 /** A new lesson has one working step, so its tests pass before the author changes anything. */
 function firstLesson(language: Language): { title: string; summary: string; steps: SkeletonStep[] } {
@@ -47,7 +45,7 @@ export function newLesson(id: string, chapter: string, original: Language = SOUR
 	const course = fileIn(FOLDER, 'course.yaml') ?? join(FOLDER, 'course.yaml');
 	const added = existsSync(course) || chapter ? addToCourse(course, id, chapter) : '';
 	mkdirSync(folder, { recursive: true });
-	const settings = { source: SOURCE, minutes: 10, era: DEFAULT_ERA, cluster: '{ managers: 3, workers: 2 }' };
+	const settings = { minutes: 10, era: DEFAULT_ERA, cluster: '{ managers: 3, workers: 2 }' };
 	const complete = (language: Language): string => skeleton({ ...firstLesson(language), ...settings });
 	for (const language of LANGUAGES) {
 		const text = complete(language);

@@ -198,7 +198,7 @@ export interface Lesson {
 	language: Language;
 	title: string;
 	summary: string;
-	/** What the lesson is based on: a URL, or the short name of an article that the course follows. */
+	/** What the lesson is based on: a URL, the short name of an article that the course follows, or ''. */
 	source: string;
 	minutes: number;
 	era: EraId;

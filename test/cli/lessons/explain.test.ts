@@ -7,7 +7,7 @@ import { swarmlab } from '../swarmlab.ts';
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-explain-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-const HEAD = '---\nformat: 1\ntitle: A\nsummary: B\nsource: C\ncluster: { managers: 1, workers: 1 }\n---\n\n';
+const HEAD = '---\nformat: 1\ntitle: A\nsummary: B\nminutes: 10\ncluster: { managers: 1, workers: 1 }\n---\n\n';
 const CREATE = 'mgr1$ docker service create --name web nginx';
 
 function saved(name: string, text: string): string {
@@ -87,6 +87,14 @@ describe('lesson lint', () => {
 });
 
 describe('lesson test', () => {
+	it('says in one line that a lesson passes, and prints the tables with --verbose', async () => {
+		const file = saved('passes/en.md', lesson(CREATE, 'has(services.web)'));
+		const last = 'Checked 1 lesson in 1 file: 0 problems found.\n';
+		expect(await swarmlab('lesson', 'test', '--seeds', '1', file)).toEqual({ code: 0, stdout: last, stderr: '' });
+		const { stdout } = await swarmlab('lesson', 'test', '--seeds', '1', '--verbose', file);
+		expect(stdout).toMatch(/^lesson +steps[^]*\nCI-14 [^]*0 problems found/);
+	});
+
 	it('explains an unmet goal once, as the manual shows it', async () => {
 		const text = lesson(`${CREATE}\nmgr1$ docker service scale wbe=3`, 'swarm.quorum && services.web.running == 3');
 		const { code, stdout } = await swarmlab('lesson', 'test', saved('lessons/scale/en.md', text));

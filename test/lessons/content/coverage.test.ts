@@ -54,6 +54,10 @@ test('both languages name the same facts and skills', () => {
 	expect(covers('zh-CN')).toEqual(covers('en'));
 });
 
+test('every lesson of the course names its source', () => {
+	expect(lessons.filter(({ source, isEssay }) => source === '' && !isEssay).map(({ id }) => id)).toEqual([]);
+});
+
 test('only lessons about an article name its facts', () => {
 	const steps = lessons.filter((lesson) => !ARTICLES.includes(lesson.source)).flatMap((lesson) => lesson.steps);
 	expect(steps.flatMap((step) => step.covers).filter((id) => !isSkill(id))).toEqual([]);

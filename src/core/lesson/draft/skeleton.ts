@@ -18,7 +18,7 @@ export interface SkeletonStep {
 export interface SkeletonHead {
 	title: string;
 	summary: string;
-	source: string;
+	source?: string;
 	minutes: number;
 	era: string;
 	/** The `cluster` setting, as a single line of YAML. */
@@ -34,7 +34,7 @@ export function skeleton({ steps, ...head }: SkeletonHead & { steps: readonly Sk
 		`format: ${LATEST_FORMAT}`,
 		`title: ${scalar(head.title)}`,
 		`summary: ${scalar(head.summary)}`,
-		`source: ${scalar(head.source)}`,
+		...(head.source ? [`source: ${scalar(head.source)}`] : []),
 		`minutes: ${head.minutes}`,
 		`era: "${head.era}"`,
 		`cluster: ${head.cluster}`,

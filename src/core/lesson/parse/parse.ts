@@ -18,6 +18,7 @@ import { readLinks } from './links.ts';
 import { Mistakes } from './mistakes.ts';
 import { splitParts, type Part } from './split-markdown.ts';
 import { withNoteKinds } from './unmarked-notes.ts';
+import { NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import type { AdviceResolver } from './yaml-fences.ts';
 
 /** Default lesson settings from course.yaml. */
@@ -100,7 +101,7 @@ export function buildLesson(
 	const need = (key: string): string => {
 		const value = front[key];
 		if (typeof value === 'string' && value !== '') return value;
-		report(lineOf(key), `\`${key}\` is missing at the top of the file.`);
+		report(lineOf(key), (value ?? '') === '' ? `\`${key}\` is missing at the top of the file.` : NEEDS_QUOTES);
 		return key;
 	};
 	const era = String(front['era'] ?? defaults.era ?? DEFAULT_ERA);
@@ -124,7 +125,7 @@ export function buildLesson(
 		language,
 		title: need('title'),
 		summary: need('summary'),
-		source: front['kind'] === 'essay' ? String(front['source'] ?? '') : need('source'),
+		source: String(front['source'] ?? ''),
 		minutes: Number(front['minutes'] ?? defaults.minutes ?? 10),
 		era: era as EraId,
 		cluster,

@@ -10,6 +10,7 @@ import { NOTE_KINDS, type Check, type Choice, type GoalNote, type Step } from '.
 import type { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
 import { questionId } from '../questions/question-id.ts';
+import { NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
 
@@ -106,8 +107,9 @@ export class YamlFences {
 		};
 		if (kind === 'silent')
 			return say === undefined ? { ...condition, say: '' } : fail("a `silent` item can't have a `say`.");
-		if (typeof say !== 'string')
+		if (say === undefined || say === null)
 			return fail("each item of `else` needs a `say`: the reason why the goal isn't reached yet.");
+		if (typeof say !== 'string') return yaml.node('else').get(index).get('say').fail(NEEDS_QUOTES);
 		return { ...condition, say: this.markdown.renderInline(say), ...(kind && { kind }) };
 	}
 
@@ -147,8 +149,8 @@ export class YamlFences {
 			string,
 			unknown
 		>;
+		if (typeof say !== 'string') return item.fail(`${NEEDS_QUOTES} A choice is a text, or has \`say\` and \`that\`.`);
 		for (const key of Object.keys(others)) item.get(key).fail(unknownKey(key, CHOICE_KEYS));
-		if (typeof say !== 'string') return item.fail('each choice must be text. Put it in quotes if it contains a colon.');
 		const { right, say: answer, because } = splitChoice(say);
 		return {
 			html: this.markdown.renderInline(answer),

@@ -4,6 +4,7 @@ import type { Fence } from '../parse/fence.ts';
 import type { Choice } from '../lesson-types.ts';
 import { questionId } from './question-id.ts';
 import type { ChoiceOrder } from './shown-order.ts';
+import { NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
 
 const KEYS = ['ask', 'choices', 'id', 'order'] as const;
@@ -24,8 +25,7 @@ export function readQuiz({ text, line, step, markdown, mistakes }: Fence): Quiz 
 	const rows = yaml.list('choices') ?? [];
 	if (rows.length < 2) yaml.fail('choices', '`choices` must be a list of at least two answers.');
 	const choices = rows.map((row, i): Choice => {
-		if (typeof row !== 'string')
-			return yaml.failItem('choices', i, 'each choice must be text. Put it in quotes if it contains a colon.');
+		if (typeof row !== 'string') return yaml.failItem('choices', i, NEEDS_QUOTES);
 		const { right, say, because } = splitChoice(row);
 		if (because === '')
 			yaml.failItem(

@@ -1,5 +1,6 @@
 import { EVENT_ID, load, parseEvents, type LoadOptions, type YAMLException } from 'js-yaml';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
+import { missingQuotes } from './missing-quotes.ts';
 
 /**
  * Parses YAML, enforcing the limits on nesting and alias expansion.
@@ -20,7 +21,8 @@ export function readYaml(
 		const { mark, reason = String(error) } = error as Partial<YAMLException>;
 		const line = (mark?.line ?? 0) + 1;
 		if (reason.includes('maxDepth')) fail(line, `this is nested too deeply. ${describeLimit('yamlNesting', 'levels')}`);
-		return fail(line, `${invalid}: ${reason}.`);
+		const quotes = missingQuotes(text, line - 1, options);
+		return quotes ? fail(quotes.line, quotes.advice) : fail(line, `${invalid}: ${reason}.`);
 	}
 	const at = text.includes('*') ? aliasBeyondLimit(text) : undefined;
 	if (at === undefined) return value;

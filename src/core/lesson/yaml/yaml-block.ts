@@ -2,6 +2,7 @@ import type { Definitions } from '../expressions/definitions.ts';
 import { nearestWord, unknownKey } from '../lesson-error.ts';
 import type { Mistakes } from '../parse/mistakes.ts';
 import { checkedExpression } from '../expressions/read-expression.ts';
+import { NEEDS_QUOTES } from './missing-quotes.ts';
 import { isMap } from './read-yaml.ts';
 import { YamlNode } from './yaml-node.ts';
 
@@ -52,13 +53,14 @@ export class YamlBlock {
 	}
 
 	/**
-	 * Returns a required string. If it's missing, reports an error and returns an empty string.
+	 * Returns a required string. If it's missing or isn't text, reports an error and returns an empty string.
 	 * @param what advice to append to the error message
 	 */
 	need(key: string, what = ''): string {
 		const value = this.get(key);
 		if (typeof value === 'string') return value;
-		this.mistakes.report(this.line + 1, `\`${key}\` is missing${what && `: ${what}`}.`);
+		if (this.node(key).isGiven) this.mistakes.report(this.lineOf(key), NEEDS_QUOTES);
+		else this.mistakes.report(this.line + 1, `\`${key}\` is missing${what && `: ${what}`}.`);
 		return '';
 	}
 

@@ -1,5 +1,6 @@
 import { notADuration, parseDuration } from '../parse/duration.ts';
 import { LessonError, unknownKey, unknownWord } from '../lesson-error.ts';
+import { NEEDS_QUOTES } from './missing-quotes.ts';
 import { readPositions, type Position } from './positions.ts';
 import { isMap, readYaml } from './read-yaml.ts';
 
@@ -98,9 +99,7 @@ export class YamlNode {
 	}
 
 	string(): string {
-		return typeof this.value === 'string'
-			? this.value
-			: this.fail('this must be text. Put it in quotes if YAML reads it as something else.');
+		return typeof this.value === 'string' ? this.value : this.fail(this.isGiven ? NEEDS_QUOTES : 'this must be text.');
 	}
 
 	/** Returns a list's items. Any other value is treated as a list with one item. */
