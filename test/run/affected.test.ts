@@ -12,7 +12,7 @@ it.each([
 	['lessons/ship-stack/zh-CN.md', 'lessons/lessons.long lessons/goals/attempts.long lessons/content/translations'],
 	['lessons/incident-no-leader/en.md', 'lessons/incidents/incidents.long lessons/editions'],
 	['lessons/errors/nodes.yaml', 'errors/production.long'],
-	['docs/marks.md', 'docs'],
+	['docs/reference/classes.md', 'docs'],
 	['src/app/cluster/diagrams/rollout/Rollout.svelte', 'browser/diagrams/rollout'],
 	['src/app/cluster/diagrams/raft/raft-layout.ts', 'browser/diagrams/fault-menu'],
 	['src/core/shell/interpreter/compound.ts', 'core/shell/bash-comparison.long'],

@@ -1,5 +1,5 @@
 /**
- * Limits of the class server, documented in docs/live-class.md. Per-address limits are generous, because a whole class
+ * Limits of the class server, documented in docs/reference/classes.md. Per-address limits are generous, because a whole class
  * may share one IP address.
  */
 export const LIMITS = {
