@@ -8,6 +8,7 @@ import { markAll } from '../../src/classroom/table/marking.ts';
 import { reportKey } from '../../src/classroom/uploads/report-keys.ts';
 import type { Report } from '../../src/classroom/uploads/report.ts';
 import { labelOf, rowsOf } from '../../src/classroom/table/rows.ts';
+import { statusOf } from '../../src/classroom/table/status.ts';
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { writeCode } from '../../src/classroom/progress/code.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
@@ -40,6 +41,7 @@ function tableOf(reports: Report[]) {
 		now,
 		decisions,
 		decide: (change: Change) => change(decisions).forEach(([key, one]) => decisions.set(key, one)),
+		statuses: () => markAll(WEEK, LESSONS, now().rows, replayed).map((one) => statusOf(one, true)),
 		csv: () => [...csvParse(classCsv(markAll(WEEK, LESSONS, now().rows, replayed), LESSONS, '', t, true).slice(1))]
 	};
 }
@@ -137,4 +139,33 @@ it("a damaged file in a zip file, or a cut code in a chat, doesn't stop the othe
 		reports: [{ name: 'Ana' }],
 		refused: [{ why: 'badCode' }]
 	});
+});
+
+it('a row is graded, missing or needs a look, and is graded once the teacher has confirmed it', () => {
+	const { assignment: _, ...live } = file('Ben', 'b', { seat: 's', state: 'no checksum' });
+	const table = tableOf([
+		live,
+		file('Ana', 'a'),
+		file('Cleo', 'c', { state: 'edited' }),
+		file('Li Na', 'd'),
+		file('Li Na', 'e')
+	]);
+	expect(table.statuses()).toEqual(['missing', 'graded', 'look', 'look', 'look']);
+	const [ben, , cleo, li] = table.now().rows;
+	table.decide(correct(ben!, WEEK, { verdict: 'absent', points: 5, note: '' }));
+	table.decide(correct(cleo!, WEEK, { verdict: 'forged', note: '' }));
+	table.decide(correct(li!, WEEK, { verdict: 'verified', note: '' }));
+	expect(table.statuses()).toEqual(['graded', 'graded', 'graded', 'graded', 'look']);
+});
+
+it('a row has no status while it is being graded, and needs a look if its replay never ends', () => {
+	const { rows } = rowsOf({ reports: [file('Ana', 'a')] }, WEEK);
+	const [waiting] = markAll(WEEK, LESSONS, rows, () => ({}), { waiting: new Set([rows[0]!.report]) });
+	expect(statusOf(waiting!, true)).toBeUndefined();
+	expect(tableOf([file('Ana', 'a', { unavailable: { kind: 'lost', path: 'a' } })]).statuses()).toEqual(['look']);
+});
+
+it('without homework, only a file that is edited or damaged has a status', () => {
+	const { rows } = rowsOf({ reports: [file('Ana', 'a'), file('Ben', 'b', { state: 'edited' })] });
+	expect(markAll(undefined, LESSONS, rows, () => ({})).map((one) => statusOf(one, false))).toEqual([undefined, 'look']);
 });

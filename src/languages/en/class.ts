@@ -67,6 +67,7 @@ export const classTexts = {
 	table: {
 		learner: 'Learner',
 		inClass: 'In class (no points)',
+		status: 'Status',
 		details: 'Details',
 		solutions: 'Solutions',
 		last: 'Last step',

@@ -64,6 +64,7 @@ export const classTexts: ClassTexts = {
 	table: {
 		learner: '学员',
 		inClass: '课堂练习（不计分）',
+		status: '状态',
 		details: '详情',
 		solutions: '看答案次数',
 		last: '最近完成',

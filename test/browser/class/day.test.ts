@@ -116,10 +116,14 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	await teacher.reload();
 	await enterTerminal(teacher, 'mgr1');
 	await shows(teacher, 'mgr1', TYPO);
+	const failed = teacher.getByRole('region', { name: t.live.copy.commands(1) }).locator('li:has(button)');
+	expect(await failed.textContent()).toContain(TYPO);
 	await site.picture(teacher, 'day/copy');
 	const timeline = teacher.getByRole('slider', { name: timeMachine.slider });
 	await timeline.press('Home');
 	await expect.poll(() => teacher.locator('.xterm-rows:visible').last().textContent()).not.toContain('docker');
+	await failed.getByRole('button').click();
+	await shows(teacher, 'mgr1', 'unknown command');
 	await timeline.press('End');
 	await run(teacher, 'tr a-z A-Z < notes.txt; docker swarm init');
 	await shows(teacher, 'mgr1', 'MY NOTES');

@@ -49,13 +49,16 @@ it("a teacher's corrections to the marks for a Moodle download survive a reload,
 	await hasRows(6);
 	await row('Michael').getByText(t.marks.question).waitFor();
 	await row('Dan').getByText(verdicts.copied).waitFor();
+	const looks = (count: number): Promise<void> =>
+		page.locator('#statuses li', { hasText: `${t.marks.statuses.look} ${count}` }).waitFor();
+	await looks(3);
 	await site.picture(page, 'marks/table');
 
 	await change('Michael');
 	await site.picture(page, 'marks/question');
 	expect(await axe(page)).toEqual([]);
 	await press(edit.save);
-	await page.getByText(t.marks.questions(1)).waitFor({ state: 'detached' });
+	await looks(2);
 
 	await change('Dan');
 	await page.locator('dialog form select').selectOption('verified');

@@ -105,15 +105,6 @@
 		font-weight: 650;
 	}
 
-	select {
-		max-width: 100%;
-		min-height: var(--hit);
-		padding: 0 0.5rem;
-		border: 1px solid var(--line-2);
-		border-radius: 6px;
-		background: var(--panel);
-	}
-
 	label {
 		display: flex;
 		align-items: center;

@@ -2,15 +2,15 @@
 <script lang="ts">
 	import type { Assignment } from '../../../core/grading/assignment.ts';
 	import { isRejected, VERDICTS } from '../../../core/grading/marks.ts';
-	import { isQuestion } from '../../../core/grading/submission.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { timeText } from '../time-text.ts';
 	import MarkDialog from './MarkDialog.svelte';
 	import { labelOf } from '../../../classroom/table/rows.ts';
 	import { findBottleneck, type ClassLesson, type Marked, type Standing } from '../../../classroom/table/standing.ts';
+	import { hasQuestion, isBeingGraded, STATUSES, statusOf } from '../../../classroom/table/status.ts';
+	import StatusBadge from './StatusBadge.svelte';
 	import StepCells from './StepCells.svelte';
-	import Verdict from './Verdict.svelte';
 	import { useTexts } from '../texts.ts';
 
 	interface Props {
@@ -20,9 +20,11 @@
 		taught: readonly ClassLesson[];
 		name: string;
 		assignment: Assignment | undefined;
+		/** The number of names on the roster that have no row. They count as missing. */
+		unseen: number;
 	}
 
-	let { standings, lessons, taught, name, assignment }: Props = $props();
+	let { standings, lessons, taught, name, assignment, unseen }: Props = $props();
 	let columns = $derived([...taught, ...lessons]);
 	let hasPoints = $derived(assignment !== undefined);
 	const settings = useSettings();
@@ -31,15 +33,16 @@
 	let t = $derived(words.table);
 	let order = $derived(new Intl.Collator(settings.language, { numeric: true }));
 
-	type Column = 'learner' | 'solutions' | 'last' | 'points' | 'verdict';
+	type Column = 'learner' | 'solutions' | 'last' | 'points' | 'status';
 	let sorted = $state<{ by: Column; up: boolean }>({ by: 'learner', up: true });
 	const COMPARE: Record<Column, (a: Marked, b: Marked) => number> = {
 		learner: () => 0,
 		solutions: (a, b) => a.assisted - b.assisted,
 		last: (a, b) => a.lastAt - b.lastAt,
 		points: (a, b) => (a.mark.points ?? -1) - (b.mark.points ?? -1),
-		verdict: (a, b) => VERDICTS.indexOf(b.mark.verdict) - VERDICTS.indexOf(a.mark.verdict)
+		status: (a, b) => urgency(a) - urgency(b) || VERDICTS.indexOf(b.mark.verdict) - VERDICTS.indexOf(a.mark.verdict)
 	};
+	const urgency = (marked: Marked): number => STATUSES.indexOf(statusOf(marked, hasPoints) ?? 'graded');
 	let rows = $derived.by(() => {
 		const way = sorted.up ? 1 : -1;
 		const byName = (a: Marked, b: Marked): number => order.compare(labelOf(a.row), labelOf(b.row));
@@ -63,36 +66,22 @@
 	let started = $derived(columns.map((_, i) => standings.filter((standing) => standing.lessons[i]).length));
 	let helped = $derived(rows.filter(({ assisted }) => assisted > 0).sort((a, b) => b.assisted - a.assisted));
 
-	let verdicts = $derived(
-		VERDICTS.toReversed()
-			.map((verdict) => ({ verdict, count: standings.filter(({ mark }) => mark.verdict === verdict).length }))
-			.filter(({ count }) => count > 0)
-	);
+	let statuses = $derived(standings.map((one) => statusOf(one, hasPoints)));
 	/** Key of the row whose mark dialog is open. */
 	let opened = $state<string | undefined>();
 	let shown = $derived(standings.find(({ row }) => row.key === opened));
 
-	const ANSWERED_BY = { merged: 'otherName', split: 'namesake' } as const;
-	/**
-	 * Returns true if the teacher should review a row. A manual correction counts as a review until the learner submits
-	 * another file.
-	 */
-	const needsReview = ({ row, mark }: Marked): boolean =>
-		row.correction
-			? row.correction.of !== row.key && !row.report.unavailable
-			: mark.findings.some((one) => isQuestion(one) && one.kind !== (row.made && ANSWERED_BY[row.made]));
-	let questions = $derived(standings.filter(needsReview).length);
-
 	/** Returns false for live progress outside homework, where every row would say "Not verified". */
 	const hasVerdict = ({ report, mark }: Marked): boolean => hasPoints || !report.seat || mark.verdict !== 'unverified';
 
-	/** Returns the remarks shown next to a verdict, such as "edited" or "late". */
-	function remarksOn(marked: Marked): string {
+	/** Returns the detail beside a row's status: its verdict, and remarks such as "edited" or "late". */
+	function detailOf(marked: Marked): string {
 		const { report, row, mark } = marked;
 		const has = (kind: string): boolean => mark.findings.some((finding) => finding.kind === kind);
-		if (has('pending')) return words.marks.beingGraded;
+		if (isBeingGraded(marked)) return words.marks.beingGraded;
 		const remarks = [
-			has('fewerPoints') || has('fewerSteps') ? t.fewer : needsReview(marked) && words.marks.question,
+			hasVerdict(marked) && words.marks.verdicts[mark.verdict],
+			has('fewerPoints') || has('fewerSteps') ? t.fewer : hasQuestion(marked) && words.marks.question,
 			(row.correction || row.made) && words.marks.decided,
 			report.state === 'edited' && t.edited,
 			report.state === 'no checksum' && t.none,
@@ -128,13 +117,30 @@
 	</th>
 {/snippet}
 
+{#snippet details(marked: Marked)}
+	{@const status = statusOf(marked, hasPoints)}
+	<td>
+		<button class="status" aria-haspopup="dialog" onclick={() => (opened = marked.row.key)}>
+			<span>
+				{#if status}<StatusBadge {status} />{:else}<span class="visually-hidden">{t.details}</span>{/if}
+				<span class="detail">{detailOf(marked)}</span>
+			</span>
+			<Icon name="chevron-right" size={14} />
+		</button>
+	</td>
+{/snippet}
+
 <div class="sentences">
 	{#if hasPoints}
-		<ul id="verdicts">
-			{#each verdicts as { verdict, count } (verdict)}<li><Verdict {verdict} /> {count}</li>{/each}
+		<ul id="statuses">
+			{#each STATUSES as status (status)}
+				<li>
+					<StatusBadge {status} />
+					{statuses.filter((one) => one === status).length + (status === 'missing' ? unseen : 0)}
+				</li>
+			{/each}
 		</ul>
 	{/if}
-	{#if questions > 0}<p><Icon name="question" />{words.marks.questions(questions)}</p>{/if}
 	{#if heldUp}
 		{@const lesson = columns[heldUp.lesson]!}
 		<p id="held-up">
@@ -168,21 +174,22 @@
 		<thead>
 			{#if taught.length > 0}
 				<tr class="parts">
-					<td></td>
+					<td colspan="3"></td>
 					<th colspan={taught.length}>{t.inClass}</th>
 					<th colspan={lessons.length}>{assignment?.title || words.homework.title}</th>
-					<td colspan="4"></td>
+					<td colspan="2"></td>
 				</tr>
 			{/if}
 			<tr>
 				{@render head('learner', t.learner)}
+				{#if hasPoints}
+					{@render head('status', t.status)}
+					{@render head('points', words.marks.points)}
+				{/if}
 				{#each columns as { id, title } (id)}<th scope="col">{title}</th>{/each}
 				{@render head('solutions', t.solutions)}
 				{@render head('last', t.last)}
-				{#if hasPoints}{@render head('points', words.marks.points)}{/if}
-				{#if standings.some(hasVerdict)}{@render head('verdict', words.marks.verdict)}{:else}<th scope="col"
-						>{t.details}</th
-					>{/if}
+				{#if !hasPoints}{@render head('status', t.details)}{/if}
 			</tr>
 		</thead>
 		<tbody>
@@ -193,6 +200,10 @@
 						><span class="name">{row.name}</span><span class="id">{labelOf(row).slice(row.name.length)}</span>
 						<small>{positionText(standing)}</small></th
 					>
+					{#if hasPoints}
+						{@render details(standing)}
+						<td>{mark.verdict === 'absent' && !row.correction ? '–' : words.marks.outOf(mark.points, mark.outOf)}</td>
+					{/if}
 					{#each columns as { id }, i (id)}
 						{@const states = standing.lessons[i]}
 						<td>
@@ -210,24 +221,14 @@
 					{/each}
 					<td>{standing.assisted || ''}</td>
 					<td>{standing.lastAt === 0 ? '' : timeText(standing.lastAt, settings.language, words)}</td>
-					{#if hasPoints}<td class="points"
-							>{mark.verdict === 'absent' && !row.correction ? '–' : words.marks.outOf(mark.points, mark.outOf)}</td
-						>{/if}
-					<td>
-						<button class="verdict" aria-haspopup="dialog" onclick={() => (opened = row.key)}>
-							{#if hasVerdict(standing)}<Verdict verdict={mark.verdict} />{:else}<span class="visually-hidden"
-									>{t.details}</span
-								>{/if}
-							<span class="remarks">{remarksOn(standing)}</span>
-							<Icon name="chevron-right" size={14} />
-						</button>
-					</td>
+					{#if !hasPoints}{@render details(standing)}{/if}
 				</tr>
 			{/each}
 		</tbody>
 		<tfoot>
 			<tr>
 				<th scope="row">{t.started}</th>
+				{#if hasPoints}<td colspan="2"></td>{/if}
 				{#each columns as { id }, i (id)}
 					<td>
 						<span class="share" aria-hidden="true"
@@ -235,7 +236,7 @@
 						><span aria-hidden="true">{started[i]}</span><span class="visually-hidden">{t.startedBy(started[i]!)}</span>
 					</td>
 				{/each}
-				<td colspan={hasPoints ? 4 : 3}></td>
+				<td colspan={hasPoints ? 2 : 3}></td>
 			</tr>
 		</tfoot>
 	</table>
@@ -334,11 +335,13 @@
 		vertical-align: bottom;
 	}
 
-	small {
+	small,
+	.detail {
 		display: block;
 	}
 
 	small,
+	.detail,
 	.id {
 		color: var(--ink-2);
 		font-size: 0.75rem;
@@ -356,18 +359,13 @@
 		vertical-align: middle;
 	}
 
-	.verdict {
+	.status {
 		display: flex;
 		align-items: center;
+		justify-content: space-between;
 		gap: 0.5rem;
 		width: 100%;
 		min-height: var(--hit);
-	}
-
-	.remarks {
-		flex: 1;
-		color: var(--ink-2);
-		font-size: 0.75rem;
 		text-align: left;
 	}
 
@@ -402,14 +400,14 @@
 		color: var(--ink-2);
 	}
 
-	#verdicts {
+	#statuses {
 		display: flex;
 		flex-wrap: wrap;
 		gap: 0.5rem 1.25rem;
 		color: var(--ink);
 	}
 
-	#verdicts li {
+	#statuses li {
 		display: flex;
 		align-items: center;
 		gap: 0.375rem;

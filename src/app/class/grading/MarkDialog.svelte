@@ -14,7 +14,6 @@
 	import { labelOf, sourceFor, type Row } from '../../../classroom/table/rows.ts';
 	import { sourceOf, type ClassLesson, type Marked } from '../../../classroom/table/standing.ts';
 	import { timeText } from '../time-text.ts';
-	import Verdict from './Verdict.svelte';
 	import { watchAttempt } from './watch-attempt.ts';
 	import { useTexts } from '../texts.ts';
 
@@ -40,7 +39,10 @@
 	$effect(() => dialog.showModal());
 
 	function open(lesson: string, attempt: Attempt): void {
-		watchAttempt(app, lesson, attempt, row.name, t.watch).catch(() => (hasFailed = true));
+		watchAttempt(app, lesson, attempt, row.name, t.watch).catch((error: unknown) => {
+			console.error(error);
+			hasFailed = true;
+		});
 	}
 </script>
 
@@ -58,7 +60,7 @@
 			: t.source(sourceOf(report, texts()), timeText(report.savedAt, app.settings.language, texts()))}
 	</p>
 	<div class="verdict">
-		<Verdict verdict={mark.verdict} />
+		<strong>{t.verdicts[mark.verdict]}</strong>
 		{#if assignment && mark.points !== undefined}<strong>{t.total(mark.points, mark.outOf)}</strong>{/if}
 	</div>
 	<ul class="findings">
@@ -89,7 +91,7 @@
 			{/each}
 		</ul>
 	{/if}
-	{#if hasFailed}<p role="alert">{texts().lead.failed}</p>{/if}
+	{#if hasFailed}<p role="alert">{t.watch.failed}</p>{/if}
 	<details>
 		<summary>{t.edit.title}</summary>
 		<MarkEditor {marked} {rows} {assignment} ondone={() => dialog.close()} />

@@ -71,6 +71,7 @@
 			<label>
 				<span>{words.points}</span>
 				<input
+					class="field"
 					type="number"
 					required={form.verdict !== 'ungraded'}
 					min="0"
@@ -82,7 +83,7 @@
 			</label>
 		{/if}
 	</div>
-	<label><span>{t.note}</span><input maxlength="500" bind:value={form.note} /></label>
+	<label><span>{t.note}</span><input class="field" maxlength="500" bind:value={form.note} /></label>
 	<div class="line">
 		<button class="button primary">{t.save}</button>
 		{#if row.correction}
@@ -168,10 +169,5 @@
 	input,
 	select {
 		width: 100%;
-		min-height: var(--hit);
-		padding: 0 0.625rem;
-		border: 1px solid var(--line-2);
-		border-radius: 6px;
-		background: var(--panel);
 	}
 </style>

@@ -7,6 +7,7 @@
 	import { teaching } from '../live/live-teacher.svelte.ts';
 	import { project } from '../projector/project.ts';
 	import { helpRoute } from './help-route.ts';
+	import SentCommands from './SentCommands.svelte';
 
 	let { id, t }: { id: string; t: LiveTexts } = $props();
 	const app = useApp();
@@ -38,6 +39,7 @@
 		<a class="button small ghost" href="#/class">{t.copy.back}</a>
 	</span>
 </div>
+{#if teaching.sentCommands?.rows.length}<SentCommands commands={teaching.sentCommands} t={t.copy} />{/if}
 
 <style>
 	span {

@@ -3,6 +3,7 @@ import { readPlan } from '../../../classroom/class-plan.ts';
 import { storage } from '../../storage/storage.ts';
 import type { Report } from '../../../classroom/uploads/report.ts';
 import { liveReports, readHandIn } from '../../../classroom/uploads/seat-report.ts';
+import type { SentCommands } from '../help/sent-commands.ts';
 import { TeacherClient, type RequestFailure } from './client.ts';
 import { liveClass } from './lazy.ts';
 import { filesOf, type UploadText, type Seat, type Step } from '../../../classroom/live-protocol.ts';
@@ -28,6 +29,8 @@ class LiveTeacher {
 	failure = $state<RequestFailure | undefined>();
 	/** Key of the assignment whose hand-ins the teacher is viewing. */
 	shown = $state<string | undefined>();
+	/** The learner's commands in the request for help that's open. */
+	sentCommands = $state.raw<SentCommands | undefined>();
 	/** The submissions for the assignment that's shown. */
 	private readonly handIns = $derived(
 		this.seats.flatMap(({ seat, handIns }) =>

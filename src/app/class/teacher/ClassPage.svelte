@@ -153,7 +153,7 @@
 		</live.Room>
 	{/if}
 
-	<Attendance {rows} />
+	<Attendance {...book.attendance} />
 	{#if isTeaching}<ClassAnswers reports={answers} {lessons} />{/if}
 
 	<FileDrop steps={stepIdsOf(course)} isLive={isTeaching} onfiles={showTable} onsheet={showSheet} bind:this={files} />
@@ -170,12 +170,12 @@
 	<NotCounted {rows} {removed} others={book.known.filter((one) => one !== assignment)} />
 
 	{#if standings.length > 0}
+		<ClassTable {standings} lessons={shown} {taught} {name} {assignment} unseen={book.attendance.missing.length} />
 		<ul class="legend">
 			{#each ['done', 'assisted', 'skipped', 'todo'] as const as state (state)}
 				<li><Cell {state} size={15} />{t.legend[state]}</li>
 			{/each}
 		</ul>
-		<ClassTable {standings} lessons={shown} {taught} {name} {assignment} />
 		{#if !isTeaching}<ClassAnswers reports={answers} {lessons} />{/if}
 	{/if}
 </main>
@@ -187,6 +187,16 @@
 		min-height: 0;
 		padding: 2rem 2.75rem 3rem;
 		overflow: auto;
+	}
+
+	/* All fields in the page's forms and dialogs. */
+	main :global(:is(select, input.field)) {
+		max-width: 100%;
+		min-height: var(--hit);
+		padding: 0 0.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
 	}
 
 	header {
@@ -241,7 +251,7 @@
 		display: flex;
 		flex-wrap: wrap;
 		gap: 0.25rem 1.25rem;
-		margin-bottom: 0.75rem;
+		margin-top: 0.75rem;
 		color: var(--ink-2);
 	}
 

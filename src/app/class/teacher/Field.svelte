@@ -9,7 +9,7 @@
 	}: { label: string; value: string } & Omit<HTMLInputAttributes, 'value'> = $props();
 </script>
 
-<label><span>{label}</span><input bind:value {...rest} /></label>
+<label><span>{label}</span><input class="field" bind:value {...rest} /></label>
 
 <style>
 	label {
@@ -24,10 +24,5 @@
 
 	input {
 		min-width: 0;
-		min-height: var(--hit);
-		padding: 0 0.625rem;
-		border: 1px solid var(--line-2);
-		border-radius: 6px;
-		background: var(--panel);
 	}
 </style>

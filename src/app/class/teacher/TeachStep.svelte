@@ -85,15 +85,6 @@
 		font-weight: 600;
 	}
 
-	select {
-		max-width: 100%;
-		min-height: var(--hit);
-		padding: 0 0.5rem;
-		border: 1px solid var(--line-2);
-		border-radius: 6px;
-		background: var(--panel);
-	}
-
 	h3 {
 		margin: 0.5rem 0 0;
 		font-size: 0.875rem;

@@ -1,8 +1,10 @@
+import { attendanceOf } from '../../../classroom/table/attendance.ts';
 import { answersOf, taughtLessons } from '../../../classroom/table/class-work.ts';
 import { commonAssignment, markAll, replaysOf } from '../../../classroom/table/marking.ts';
 import type { Replayed } from '../../../classroom/table/other-files.ts';
 import { rowsOf } from '../../../classroom/table/rows.ts';
 import type { ClassLesson, Marked } from '../../../classroom/table/standing.ts';
+import { isBeingGraded } from '../../../classroom/table/status.ts';
 import { reportKey } from '../../../classroom/uploads/report-keys.ts';
 import { assignmentKey } from '../../../core/grading/assignment.ts';
 import { isForAssignment } from '../../../core/grading/marks.ts';
@@ -49,6 +51,9 @@ export class Gradebook {
 			roster.decisions
 		)
 	);
+	/** The learners' names, serialised so that `attendance` is only recomputed when the names change. */
+	private readonly names = $derived(JSON.stringify(this.table.rows.map(({ name }) => name).sort()));
+	readonly attendance = $derived(attendanceOf(roster.names, JSON.parse(this.names) as string[]));
 	/** Each learner's progress, with their quiz answers. */
 	readonly answers = $derived(this.table.rows.map(answersOf));
 	/** The assignment's lessons, or else the class's. If it lists none, these are all lessons that anybody has started. */
@@ -78,9 +83,7 @@ export class Gradebook {
 		return markAll(assignment, shown, table.rows, replayed, { taught, known, waiting }).map(reuseIfUnchanged);
 	});
 	/** True while hand-ins are being loaded or replayed. */
-	readonly isGrading = $derived(
-		roster.replays.progress !== undefined || this.standings.some(({ mark }) => mark.findings[0]?.kind === 'pending')
-	);
+	readonly isGrading = $derived(roster.replays.progress !== undefined || this.standings.some(isBeingGraded));
 
 	constructor(private readonly settings: { readonly language: Language }) {}
 

@@ -5,6 +5,7 @@ export const markTexts = {
 	verdict: 'Verdict',
 	points: 'Points',
 	outOf: (points: number | undefined, of: number): string => `${points ?? '?'} of ${of}`,
+	statuses: { graded: 'Graded', missing: 'Missing', look: 'Needs a look' },
 	verdicts: {
 		verified: 'Verified',
 		partly: 'Partly verified',
@@ -104,11 +105,10 @@ export const markTexts = {
 		nth: (n: number): string => `Watch attempt ${n}`,
 		title: (name: string): string => `This is where ${name} left off.`,
 		text: 'Go back to return to the class.',
-		play: 'Play from the start'
+		play: 'Play from the start',
+		failed: "This attempt couldn't be opened. If you're online, the browser's console says why."
 	},
 	question: 'question for you',
-	questions: (n: number): string =>
-		`${n === 1 ? 'One row has' : `${n} rows have`} a question for you. Choose the verdict to read it.`,
 	decided: 'your decision',
 	edit: {
 		title: 'Change or confirm this row',

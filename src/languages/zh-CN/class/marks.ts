@@ -4,6 +4,7 @@ export const markTexts: MarkTexts = {
 	verdict: '核验结果',
 	points: '得分',
 	outOf: (points, of) => `${points ?? '?'}/${of}`,
+	statuses: { graded: '已评分', missing: '未交', look: '待复核' },
 	verdicts: {
 		verified: '已核验',
 		partly: '部分核验',
@@ -84,14 +85,14 @@ export const markTexts: MarkTexts = {
 	missing: (names) => `本站没有 ${names.join('、')}，这部分未计入成绩。`,
 	watch: {
 		one: '回放',
+		failed: '回放打不开。如果网络正常，可以到浏览器控制台查看原因。',
 		other: (n) => `回放另一份文件${n > 0 ? `的第 ${n} 次尝试` : ''}`,
 		nth: (n) => `回放第 ${n} 次尝试`,
 		title: (name) => `“${name}”做到了这里。`,
 		text: '点击浏览器的“后退”可返回班级页面。',
 		play: '从头播放'
 	},
-	question: '待复核',
-	questions: (n) => `有 ${n} 人需要复核，点击该行最后一栏查看原因。`,
+	question: '有疑问，请确认',
 	decided: '已人工处理',
 	edit: {
 		title: '复核或改分',

@@ -1,20 +1,23 @@
 <!-- @component A list of commands, faults and file edits. -->
-<script lang="ts">
+<script lang="ts" generics="Row extends ActionRow">
+	import type { Snippet } from 'svelte';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import type { ActionRow } from './debrief-data.ts';
 	import { incidentTexts } from './texts.ts';
 
-	let { rows }: { rows: readonly ActionRow[] } = $props();
+	let { rows, after }: { rows: readonly Row[]; /** Follows each row's text. */ after?: Snippet<[Row]> } = $props();
 	const settings = useSettings();
 	let t = $derived(incidentTexts(settings));
 </script>
 
 <ol>
-	{#each rows as { machine, line, file, diff = [], code }, i (i)}
+	{#each rows as row, i (i)}
+		{@const { machine, line, file, diff = [], code } = row}
 		<li>
 			{#if machine}<span class="machine">{machine}{file ? ':' : '$'}</span>{/if}
 			{file ? t.edit(file) : line}
 			{#if code}<span class="code">({t.exit(code)})</span>{/if}
+			{@render after?.(row)}
 			{#each diff as change, j (j)}<span class="change">{change}</span>{/each}
 		</li>
 	{/each}

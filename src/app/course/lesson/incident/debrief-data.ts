@@ -17,6 +17,8 @@ export interface ActionRow {
 	/** The lines that an edit adds and removes. */
 	diff?: string[];
 	code?: number | undefined;
+	/** The virtual time at which a learner's command ended. */
+	endedAt?: number;
 }
 
 /** Converts a lesson's scripted actions into the commands and edits that a learner would enter. */
@@ -41,13 +43,15 @@ export function learnerActionRows(
 	from: number,
 	to: number
 ): ActionRow[] {
-	const others = inputs.slice(learnerStartIndex(inputs)).flatMap((input): (ActionRow & { t: number })[] => {
-		if (isFileInput(input)) return [{ t: input.t, machine: input.machine, file: shortPath(input.path) }];
-		return input.type === 'fault' ? [{ t: input.t, machine: '', line: `fault ${input.text}` }] : [];
-	});
+	const others = inputs
+		.slice(Math.max(0, learnerStartIndex(inputs)))
+		.flatMap((input): (ActionRow & { t: number })[] => {
+			if (isFileInput(input)) return [{ t: input.t, machine: input.machine, file: shortPath(input.path) }];
+			return input.type === 'fault' ? [{ t: input.t, machine: '', line: `fault ${input.text}` }] : [];
+		});
 	const typed = commands
 		.filter(({ at }) => at > from)
-		.map(({ at, machine, line, code }) => ({ t: at, machine, line, code }));
+		.map(({ at, machine, line, code, endedAt }) => ({ t: at, machine, line, code, endedAt }));
 	const all: ActionRow[] = [...others, ...typed].filter(({ t }) => t <= to).sort((a, b) => a.t - b.t);
 	return all.filter(({ file, machine }, i) => !file || file !== all[i - 1]?.file || machine !== all[i - 1]?.machine);
 }

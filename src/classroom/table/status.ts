@@ -1,0 +1,31 @@
+import { isRejected } from '../../core/grading/marks.ts';
+import { isQuestion } from '../../core/grading/submission.ts';
+import type { Marked } from './standing.ts';
+
+/** What a row asks of the teacher, from least to most. The verdict is the detail. */
+export const STATUSES = ['graded', 'missing', 'look'] as const;
+export type Status = (typeof STATUSES)[number];
+
+const ANSWERED_BY = { merged: 'otherName', split: 'namesake' } as const;
+
+/** Returns true if a row has a question for the teacher. A correction answers it, until the learner sends another file. */
+export const hasQuestion = ({ row, mark }: Marked): boolean =>
+	row.correction
+		? row.correction.of !== row.key && !row.report.unavailable
+		: mark.findings.some((one) => isQuestion(one) && one.kind !== (row.made && ANSWERED_BY[row.made]));
+
+export const isBeingGraded = ({ mark }: Marked): boolean => mark.findings[0]?.kind === 'pending';
+
+/**
+ * Returns a row's status. It has none while it's being graded.
+ * @param hasPoints false without homework, where nothing is graded or missing
+ */
+export function statusOf(marked: Marked, hasPoints: boolean): Status | undefined {
+	const { verdict, points } = marked.mark;
+	const isConfirmed = marked.row.correction !== undefined;
+	if (isBeingGraded(marked)) return undefined;
+	if (hasQuestion(marked)) return 'look';
+	if (!hasPoints) return isRejected(verdict) && !isConfirmed ? 'look' : undefined;
+	if (verdict === 'absent' && !points) return 'missing';
+	return verdict === 'verified' || (isConfirmed && points !== undefined) ? 'graded' : 'look';
+}
