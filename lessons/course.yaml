@@ -1,10 +1,27 @@
 # The route through the course. Chapters come in the order in which the page shows them, and newcomers begin with the first
 # lesson of the first one. Chapters that follow one another can share a stage; any other chapter is a stage of its own.
+# The core takes about three hours. Lessons that repeat its topics or go further are optional.
+core:
+  - first-swarm
+  - ship-stack
+  - ship-changes
+  - ship-images
+  - ship-database
+  - ship-secrets
+  - ship-data
+  - ship-resources
+  - ship-updates
+  - deep-dive-managers
+  - deep-dive-services
+  - access-mesh
 stages:
-  start:
+  production:
     title:
-      en: Your first swarm
-      zh-CN: 你的第一个集群
+      en: Go to production
+      zh-CN: 走向生产环境
+    summary:
+      en: Add HTTPS and a deploy script, set up real servers, and do two projects on your own.
+      zh-CN: 加上 HTTPS 和部署脚本，搭建自己的服务器，再独立完成两个项目。
   run:
     title:
       en: Run the cluster
@@ -20,7 +37,8 @@ stages:
       en: Try Swarm as it was in 2014 and 2016. You don't need these old versions to use it today.
       zh-CN: 体验 2014 年和 2016 年的 Swarm。跳过这些旧版本，不影响你使用今天的 Swarm。
     optional: true
-# The incidents that learners can solve after each lesson. Its ending offers the first one that they haven't solved yet.
+# The incidents that learners can solve after each lesson. Its ending offers the first one that they haven't solved yet, if
+# they've also finished the lessons that teach its causes. Incidents that aren't listed need a command that those lessons lack.
 incidents:
   first-swarm: [incident-every-power-cut]
   ship-stack: [incident-never-came-back]
@@ -30,7 +48,7 @@ incidents:
   ship-secrets: [incident-red-pipeline]
   ship-data: [incident-dark-screens]
   ship-resources: [incident-empty-log, incident-search-keeps-dying]
-  ship-updates: [incident-complaints-at-every-release, incident-old-prices]
+  ship-updates: [incident-complaints-at-every-release, incident-old-prices, incident-nothing-changed]
   ship-proxy: [incident-gateway-timeout, incident-other-shops-page]
   ship-script: [incident-launch-day-404]
   ship-drill: [incident-old-prices, incident-search-keeps-dying]
@@ -41,7 +59,7 @@ incidents:
   live-domain: [incident-other-shops-page, incident-gateway-timeout]
   live-running: [incident-all-sites-gone]
   live-project: [incident-reload-until-it-works, incident-only-short-pages]
-  deep-dive-build: [incident-reload-until-it-works]
+  deep-dive-build: [incident-missing-worker, incident-reload-until-it-works]
   deep-dive-managers: [incident-half-moved]
   deep-dive-lock: [incident-half-moved]
   deep-dive-services: [incident-every-power-cut, incident-never-came-back]
@@ -62,7 +80,6 @@ incidents:
   quick-start-pitfalls: [incident-two-phone-numbers, incident-never-came-back]
 chapters:
   - id: first-steps
-    stage: start
     title:
       en: First steps
       zh-CN: 入门
@@ -78,6 +95,7 @@ chapters:
     defaults:
       era: "29"
   - id: ship-your-app
+    stage: production
     title:
       en: Ship your app
       zh-CN: 部署你的应用
@@ -100,6 +118,7 @@ chapters:
     defaults:
       era: "29"
   - id: go-live
+    stage: production
     title:
       en: Go live
       zh-CN: 搭建生产集群

@@ -79,6 +79,8 @@ it.each([
 		'stages:\n  a: { title: A }\nchapters:\n  - id: x\n    stage: a\n  - id: y\n    stage: b',
 		"7: there's no stage `b`"
 	],
+	['core: one\nchapters: []', '1: `core` must be a list'],
+	['core:\n  - two\nchapters: [{ id: x, lessons: [one] }]', '2: `core` has `two`, but no chapter lists'],
 	['chapters:\n  - id: x\n    source: https://example.org', '3: `source` needs a `title`'],
 	['chapters:\n  - id: x\n    source:\n      title: T\n      url: example.org', '5: `url` must begin with']
 ])('reports the line of an error in the course outline: %j', (course, message) => {

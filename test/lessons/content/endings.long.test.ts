@@ -67,15 +67,15 @@ function needsOf(variant: Lesson): string[][] {
 	});
 }
 
-test('every lesson leads to incidents whose causes, and a fix for each, have been taught by then', () => {
+const needs = new Map<string, string[][]>();
+
+/** Lists what learners who only take `taken` lack for the incidents that `offered` returns after each lesson. */
+function untaught(taken: readonly Lesson[], offered: (lesson: string) => string[]): string[] {
 	const taught = new Set<string>();
-	const needs = new Map<string, string[][]>();
 	const problems: string[] = [];
-	for (const lesson of route) {
+	for (const lesson of taken) {
 		for (const name of [lesson.id, ...(lesson.project ? [] : shownIn(lesson))]) taught.add(name);
-		const ids = course.incidents!.get(lesson.id) ?? [];
-		if (ids.length === 0) problems.push(`${lesson.id} has no incident`);
-		for (const id of ids) {
+		for (const id of offered(lesson.id)) {
 			for (const [seed, cause] of english(id).incident!.causes.entries()) {
 				const key = `${id}/${cause.step.id}`;
 				if (!needs.has(key)) needs.set(key, needsOf(variantOf(english(id), seed)));
@@ -89,9 +89,25 @@ test('every lesson leads to incidents whose causes, and a fix for each, have bee
 			}
 		}
 	}
+	return problems;
+}
+
+const incidentsAfter = (lesson: string): string[] => course.incidents!.get(lesson) ?? [];
+
+test('every lesson leads to incidents whose causes, and a fix for each, have been taught by then', () => {
+	expect(route.map(({ id }) => id).filter((id) => incidentsAfter(id).length === 0)).toEqual([]);
+	expect(untaught(route, incidentsAfter)).toEqual([]);
 	console.log(`${route.length} lessons lead to ${needs.size} causes`);
 	expect([...needs.values()].flat(2)).toContain('services.NAME.stop_grace_period');
-	expect(problems).toEqual([]);
+});
+
+test('the core takes about three hours, and teaches a fix for each incident that it offers', () => {
+	const isCore = (id: string): boolean => !course.electives!.includes(id);
+	const core = route.filter(({ id }) => isCore(id));
+	expect(core.reduce((sum, { minutes }) => sum + minutes, 0) / 60).toBeCloseTo(3, 0);
+	const hasCoreCauses = (id: string): boolean =>
+		english(id).incident!.causes.every(({ lesson }) => isCore(lesson.split('/')[0]!));
+	expect(untaught(core, (id) => incidentsAfter(id).filter(hasCoreCauses))).toEqual([]);
 });
 
 test('each prediction that was missed comes back with its answer and a reason', () => {

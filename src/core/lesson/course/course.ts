@@ -35,6 +35,8 @@ export interface Course {
 	glossary: Glossary;
 	/** The incidents to suggest after each lesson, by lesson ID. The most relevant incident comes first. */
 	incidents?: Map<string, string[]>;
+	/** The IDs of the chapters' lessons that `core` leaves out. Undefined if the course has no `core`. */
+	electives?: string[];
 }
 
 const CHAPTER_KEYS = ['id', 'title', 'summary', 'stage', 'source', 'lessons', 'defaults'];
@@ -69,7 +71,18 @@ export function parseCourse(text: string, file: string): Course {
 		for (const lesson of lessons)
 			course.defaults.set(lesson, { ...(chapter.get('defaults').value ?? {}), chapter: id });
 	}
-	return root.has('incidents') ? { ...course, incidents: readIncidents(root.get('incidents')) } : course;
+	if (root.has('incidents')) course.incidents = readIncidents(root.get('incidents'));
+	if (root.has('core')) course.electives = readElectives(root.get('core'), [...course.defaults.keys()]);
+	return course;
+}
+
+function readElectives(core: YamlNode, listed: readonly string[]): string[] {
+	if (!Array.isArray(core.value)) core.fail('`core` must be a list of lessons, such as `[my-lesson, my-next-lesson]`.');
+	const ids = core.items().map((item) => {
+		const id = String(item.value);
+		return listed.includes(id) ? id : item.fail(`\`core\` has \`${id}\`, but no chapter lists that lesson.`);
+	});
+	return listed.filter((id) => !ids.includes(id));
 }
 
 function readIncidents(incidents: YamlNode): Map<string, string[]> {
