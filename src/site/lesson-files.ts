@@ -143,6 +143,8 @@ function lessonIn(lessons: readonly Lesson[], id: string, language: Language): L
 
 /** Returns the course outline: each lesson's chapter, title, summary and steps. */
 export function courseEntries(ids: readonly string[], lessons: readonly Lesson[], course: Course): CourseEntry[] {
+	// A site without any lesson of the core would have nothing to lead with.
+	const electives = ids.every((id) => course.electives?.includes(id)) ? [] : course.electives;
 	return ids.map((id) => {
 		const own = lessons.filter((lesson) => lesson.id === id);
 		const chapter = course.chapters.find((one) => one.lessons.includes(id));
@@ -166,6 +168,7 @@ export function courseEntries(ids: readonly string[], lessons: readonly Lesson[]
 			era: own[0]!.era,
 			...(own[0]!.incident && { difficulty: own[0]!.incident.difficulty }),
 			...(own[0]!.project && { isProject: true as const }),
+			...(electives?.includes(id) && { isElective: true }),
 			...practiceData(own[0]!, ids, course),
 			languages: Object.fromEntries(heads) as CourseEntry['languages']
 		};

@@ -1,22 +1,8 @@
 import type { Chapter } from '../../core/lesson/course/course.ts';
 import { inLanguage, type Language } from '../../core/locale/languages.ts';
 import type { Progress } from '../../classroom/progress/progress.ts';
-
-interface Head {
-	title: string;
-	summary: string;
-	minutes: number;
-	steps: { id: string; title: string; challenge: boolean; /** The step's former IDs. */ was?: readonly string[] }[];
-}
-
-/** A lesson's entry in the course listing. */
-export interface CourseLesson {
-	id: string;
-	chapter: Omit<Chapter, 'lessons'> | null;
-	era: string;
-	difficulty?: number;
-	languages: Partial<Record<Language, Head>>;
-}
+import { preparationFor } from './course-route.ts';
+import type { CourseEntry, LessonHead } from './site-index.ts';
 
 export interface CellView {
 	id: string;
@@ -32,9 +18,10 @@ export interface LessonRow {
 	cells: CellView[];
 	/** The difficulty level. Only set for incidents. */
 	difficulty?: number;
+	isElective?: boolean;
+	/** For an incident, the ID of the lesson that it stands after, and the title of one that the learner still needs. */
+	preparation?: { after: string; missing: string | undefined };
 	state: 'done' | 'begun' | 'new';
-	/** True if this is the most recently visited lesson and it's still in progress. */
-	here: boolean;
 }
 
 export interface ChapterView {
@@ -55,7 +42,7 @@ export interface ChapterView {
  * @param last ID of the most recently visited lesson, if any
  */
 export function overview(
-	course: readonly CourseLesson[],
+	course: readonly CourseEntry[],
 	language: Language,
 	progress: (lesson: string) => Progress | undefined,
 	last: string | undefined
@@ -79,16 +66,24 @@ export function overview(
 			};
 			chapters.push(chapter);
 		}
-		const { difficulty } = lesson;
+		const { difficulty, isElective } = lesson;
+		const { after, missing } = preparationFor(lesson, course, progress) ?? {};
+		const missingTitle = missing && inLanguage(missing.languages, language).title;
 		chapter.rows.push({
 			...rowOf(lesson.id, head, progress(lesson.id), last === lesson.id),
-			...(difficulty && { difficulty })
+			...(difficulty && { difficulty }),
+			...(isElective && { isElective }),
+			...(after && { preparation: { after: after.id, missing: missingTitle } })
 		});
 	}
 	return chapters;
 }
 
-function rowOf(id: string, head: Head, saved: Progress | undefined, last: boolean): LessonRow {
+/** Returns true for an unsolved incident whose lessons the learner has finished. */
+export const isReadyFor = ({ preparation, state }: LessonRow): boolean =>
+	preparation !== undefined && preparation.missing === undefined && state !== 'done';
+
+function rowOf(id: string, head: LessonHead, saved: Progress | undefined, last: boolean): LessonRow {
 	const done = head.steps.filter((step) => saved?.done.includes(step.id)).length;
 	const state =
 		done === head.steps.length ? 'done' : saved && (done > 0 || saved.step !== head.steps[0]?.id) ? 'begun' : 'new';
@@ -99,7 +94,6 @@ function rowOf(id: string, head: Head, saved: Progress | undefined, last: boolea
 		summary: head.summary,
 		minutes: head.minutes,
 		state,
-		here,
 		cells: head.steps.map((step) => ({ id: step.id, title: step.title, state: cellOf(step, saved, here) }))
 	};
 }

@@ -49,7 +49,7 @@ interface LessonEntry {
 	load(language: Language): Promise<Lesson>;
 }
 
-interface LessonHead {
+export interface LessonHead {
 	title: string;
 	summary: string;
 	minutes: number;
@@ -64,11 +64,13 @@ export interface CourseEntry {
 	/** The difficulty level. Only set for incidents. */
 	difficulty?: number;
 	isProject?: true;
+	/** True if the course has a core, and this lesson isn't in it. */
+	isElective?: boolean;
 	/** The incidents that learners can solve after this lesson. */
 	incidents?: string[];
 	/** For an incident, the IDs of the lessons that explain its causes. */
 	taughtIn?: string[];
-	/** The index of each prediction's correct choice, by `answerKey`. */
+	/** The index of each question's correct choice, by `answerKey`. */
 	expected?: Record<string, number>;
 	/** URL of the lesson's other editions (published versions), if there are any. */
 	editions?: string;

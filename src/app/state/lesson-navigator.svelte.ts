@@ -60,6 +60,8 @@ export class LessonNavigator {
 	watch = $state.raw<Watching | undefined>();
 	/** The ID of the request for help whose cluster the teacher has opened. That session isn't saved. */
 	helpRequest = $state<string | undefined>();
+	/** The indexes of the steps that a practice session asks, in order. */
+	practised = $state.raw<readonly number[]>([]);
 	/** The index of the step that the learner has requested. */
 	targetStep = 0;
 	/** The learner's progress through the current step. */
@@ -77,6 +79,12 @@ export class LessonNavigator {
 	/** True in a practice session, which is separate from the learner's progress and saved sessions. */
 	get isPractice(): boolean {
 		return !!this.session?.notes.practice.since;
+	}
+
+	/** The index of the step that Next leads to, or undefined in the last one. */
+	get nextIndex(): number | undefined {
+		const indexes = this.isPractice ? this.practised : [...(this.lesson?.steps.keys() ?? [])];
+		return indexes.find((index) => index > this.step);
 	}
 
 	/** The running cluster's Docker version if it differs from the lesson's, otherwise undefined. */
@@ -97,6 +105,11 @@ export class LessonNavigator {
 		const { lesson, session } = this;
 		if (!lesson?.steps[index] || !session) return;
 		if (this.watch) return this.watch.goTo(index);
+		// Each practice step gets new machines, so the steps in between needn't play in the learner's terminals.
+		if (this.isPractice && index !== this.step) {
+			if (!this.guide.isDone) session.notes.skipped[this.guide.step.id] = true;
+			return this.playTo(index);
+		}
 		this.targetStep = index;
 		if (this.isNavigating || session.phase === 'starting') return;
 		this.isNavigating = true;

@@ -1,10 +1,13 @@
-// A practice session repeats a challenge or an incident on a new cluster. It's saved as a shared session, so it never
-// replaces the learner's own session and is never submitted for grading.
+// A practice session repeats a lesson's missed steps, its challenge or an incident on a new cluster. It's saved as a
+// shared session, so it never replaces the learner's own session and is never submitted for grading.
 import { seedOfOtherCause } from '../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { loadSavedRecording } from '../../classroom/progress/unpack.ts';
+import { expectedAnswers } from '../catalog/expected-answers.ts';
+import { stepsToPractise, troubleIn } from '../catalog/missed-steps.ts';
 import { randomSeed } from '../catalog/incidents.ts';
 import { afterRound, dayOf, readPractice, writePractice } from '../storage/progress/practice-log.ts';
+import { hintedSteps } from '../work/saving/hinted-steps.ts';
 import { readUiState } from '../work/saving/ui-state.ts';
 import { RECORDINGS } from '../work/saving/lazy.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
@@ -40,11 +43,13 @@ export async function openPractice(
 	const stored = worlds.of(id).find((world) => sinceOf(world.id) && isCurrent(sinceOf(world.id)));
 	const written = await course.loadAsWritten(id, settings.language);
 	if (!written) return;
-	const index = written.steps.findLastIndex(({ challenge }) => challenge);
-	const { done = [], assisted = [] } = saving.allProgress.of(id) ?? {};
-	// Practice mode reveals solutions for free, so only open challenges that the learner has finished or has seen the
-	// solution of.
-	if (written.project || ![...done, ...assisted].includes(written.steps[index]?.id ?? '')) {
+	const progress = saving.allProgress.of(id);
+	const expected = Object.fromEntries(expectedAnswers(written.steps));
+	const steps =
+		progress && stepsToPractise(written.steps, progress, troubleIn(progress, expected, hintedSteps(id, worlds)));
+	const practised = (steps ?? []).map((step) => written.steps.indexOf(step));
+	const [index] = practised;
+	if (written.project || index === undefined) {
 		if (!isWanted()) return;
 		router.write({ ...route, step: '' }, 'replace');
 		return router.follow({ ...route, step: '' });
@@ -63,20 +68,26 @@ export async function openPractice(
 	app.leaveSandbox();
 	const session = opener.open(lesson, true);
 	session.notes.practice = { since: Date.now() };
+	lessonNav.practised = practised;
 	saving.onPractice = () => logRound(app);
 	if (stored && (await opener.continue(lesson, stored.id, isWanted))) return;
 	for (const world of worlds.of(id)) if (sinceOf(world.id)) worlds.remove(world.id);
 	await lessonNav.startAt(lesson, session, index);
 }
 
-/** Logs the practice round once the learner has passed it, or has given up on an incident. */
-function logRound({ course, saving, lessonNav: { lesson, session, guide } }: AppContext): void {
-	if (!lesson || session?.phase !== 'live' || !guide.step.challenge) return;
+/** Logs the practice round once the learner has passed its last step, or has given up on an incident. */
+function logRound({ course, saving, lessonNav }: AppContext): void {
+	const { lesson, session, guide } = lessonNav;
+	if (!lesson || session?.phase !== 'live' || lessonNav.nextIndex !== undefined) return;
 	const { notes } = session;
-	const { id } = guide.step;
-	if (lesson.incident ? session.isUnsolved : !guide.isDone || notes.played[id]) return;
+	const { id, challenge } = guide.step;
+	const isPassed = guide.isDone && !notes.played[id] && (challenge || !guide.question);
+	if (lesson.incident ? session.isUnsolved : !isPassed) return;
 	const log = readPractice(lesson.id);
-	const wasHelped = notes.isAssisted(id) || (notes.hints[id] ?? 0) > 0;
+	const steps = lesson.steps.filter((_, index) => lessonNav.practised.includes(index));
+	const wasHelped =
+		steps.some((step) => notes.isAssisted(step.id) || notes.skipped[step.id] || notes.hints[step.id]) ||
+		expectedAnswers(steps).some(([key, right]) => (notes.answers[key]?.choice ?? right) !== right);
 	if ((log.at ?? 0) < notes.practice.since!) writePractice(lesson.id, afterRound(log, wasHelped, Date.now()));
 	// Solving an incident in practice marks it as done, except in an assignment, where only the assigned variant counts.
 	if (lesson.incident && guide.isDone && course.canVary(lesson.id))

@@ -14,6 +14,8 @@ export const practice = {
 	title: 'Practice for today',
 	start: 'Practise',
 	what: {
+		steps: (lesson: string, count: number): string =>
+			`You'll repeat ${count === 1 ? 'this step' : `${count} steps`} from “${lesson}”.`,
 		challenge: (lesson: string): string => `This is the challenge from “${lesson}”.`,
 		incident: (lesson: string): string => `This incident uses what you learned in “${lesson}”.`,
 		variant: (): string => "You'll get another variant of this incident."
@@ -22,8 +24,8 @@ export const practice = {
 		solution: 'You looked at a solution there.',
 		skipped: 'You skipped a step there.',
 		hint: 'You used a hint there.',
-		prediction: 'You missed a prediction there.',
-		again: 'You needed help with it last time.'
+		question: 'You missed a question there.',
+		again: 'It gave you trouble last time.'
 	}
 };
 

@@ -14,6 +14,7 @@ export const practice: PracticeTexts = {
 	title: '今天的练习',
 	start: '开始练习',
 	what: {
+		steps: (lesson, count) => `重做“${lesson}”一课里的${count === 1 ? '这一步' : ` ${count} 个步骤`}。`,
 		challenge: (lesson) => `这是“${lesson}”一课的挑战。`,
 		incident: (lesson) => `排查这个故障要用到“${lesson}”一课的内容。`,
 		variant: () => '这个故障你遇到过，这次换一个变体。'
@@ -22,7 +23,7 @@ export const practice: PracticeTexts = {
 		solution: '当时你看过答案。',
 		skipped: '当时你跳过了部分步骤。',
 		hint: '当时你用过提示。',
-		prediction: '当时你有预测没猜中。',
-		again: '上次练习时你看过提示或答案。'
+		question: '当时你有问题没答对。',
+		again: '上次练习时你还没完全掌握。'
 	}
 };

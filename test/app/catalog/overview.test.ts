@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { overview, type CourseLesson } from '../../../src/app/catalog/overview.ts';
+import { overview } from '../../../src/app/catalog/overview.ts';
+import type { CourseEntry } from '../../../src/app/catalog/site-index.ts';
 import { readProgressFile, writeProgressFile } from '../../../src/classroom/progress/progress-file.ts';
 import { mergeProgress } from '../../../src/classroom/progress/progress.ts';
 import type { Progress } from '../../../src/classroom/progress/progress.ts';
@@ -11,7 +12,7 @@ const steps = [
 	{ id: 'c', title: 'Alone', challenge: true }
 ];
 const head = (title: string) => ({ title, summary: `About ${title}.`, minutes: 9, steps });
-const COURSE: CourseLesson[] = [
+const COURSE: CourseEntry[] = [
 	{ id: 'quorum', chapter, era: '19.03', languages: { en: head('Quorum'), 'zh-CN': head('法定人数') } },
 	{ id: 'lock', chapter, era: '19.03', languages: { en: head('Lock') } },
 	{ id: 'alone', chapter: null, era: '28.2', languages: { en: head('Alone') } }
@@ -30,7 +31,7 @@ describe('the contents', () => {
 			['Deep dive', '19.03', ['Quorum', 'Lock']],
 			['Alone', '28.2', ['Alone']]
 		]);
-		expect(chapters[0]!.rows[0]).toMatchObject({ state: 'new', here: false });
+		expect(chapters[0]!.rows[0]).toMatchObject({ state: 'new' });
 		expect(chapters[0]!.rows[0]!.cells.map(({ state }) => state)).toEqual(['todo', 'todo', 'challenge']);
 	});
 
@@ -40,9 +41,9 @@ describe('the contents', () => {
 			lock: progress('a', ['a', 'b', 'c'])
 		};
 		const [first, second] = overview(COURSE, 'en', (id) => kept[id], 'quorum')[0]!.rows;
-		expect(first).toMatchObject({ state: 'begun', here: true });
+		expect(first).toMatchObject({ state: 'begun' });
 		expect(first!.cells.map(({ state }) => state)).toEqual(['done', 'assisted', 'here']);
-		expect(second).toMatchObject({ state: 'done', here: false });
+		expect(second).toMatchObject({ state: 'done' });
 	});
 
 	it('show a lesson in English where it is not translated', () => {

@@ -23,20 +23,23 @@ describe('the contents', () => {
 		expect(page.url()).toMatch(/#\/lesson\/first-swarm/);
 	});
 
-	it('list the course in order, with collapsible history chapters', { tags: 'full' }, async () => {
-		const page = await site.open('#/contents/deep-dive');
-		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('Run the cluster');
-		expect(await page.locator('summary').textContent()).toContain(en.home.optional);
-		expect(await page.locator('details h3').allTextContents()).toEqual([
+	it('lead with the core, fold the rest, and unfold the chapter that a link names', { tags: 'full' }, async () => {
+		const page = await site.open('#/contents');
+		await expect.poll(() => page.locator('.course a.title:visible').count()).toBe(12);
+		const history = page.locator('details', { has: page.locator('#chapter-classic-swarm') });
+		expect(await history.locator('summary').textContent()).toContain(en.home.optional);
+		expect(await history.locator('h3').allTextContents()).toEqual([
 			expect.stringContaining('Classic Swarm (2014)'),
 			expect.stringContaining('Swarm mode preview (2016)'),
 			expect.stringContaining('The first release (2016)')
 		]);
-		expect(await page.locator('details .credit').count()).toBe(3);
-		const old = page.locator('a[href="#/lesson/quick-start-swarm"]');
-		expect(await old.isVisible()).toBe(true);
-		await page.locator('summary').click();
-		expect(await old.isVisible()).toBe(false);
+		expect(await history.locator('.credit').count()).toBe(3);
+		await history.locator('summary').click();
+		await page.locator('a[href="#/lesson/quick-start-swarm"]').waitFor();
+
+		const linked = await site.open('#/contents/deep-dive');
+		await expect.poll(() => linked.evaluate(() => document.activeElement?.textContent)).toContain('Run the cluster');
+		expect(await linked.locator('a[href="#/lesson/deep-dive-lock"]').isVisible()).toBe(true);
 	});
 
 	it('show the progress and link to the last step visited, even after a reload', async () => {
@@ -61,7 +64,7 @@ describe('the contents', () => {
 	});
 
 	it("open any step from its cell, with the cluster in that step's state", { tags: 'full' }, async () => {
-		const page = await site.open('#/contents');
+		const page = await site.open('#/contents/pi-swarm-mode');
 		await page.locator('.cells a[href="#/lesson/pi-swarm-mode/scale"]').click();
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Run five containers');
 		await page.waitForSelector('.xterm-rows');

@@ -10,7 +10,6 @@ import { search as enSearch } from '../../../src/languages/en/search.ts';
 import { search as zhSearch } from '../../../src/languages/zh-CN/search.ts';
 import { film as filmWords } from '../../../src/languages/en/film.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
-import { loadCourse } from '../../../src/site/find-lessons.ts';
 import { incidents } from '../../lessons/incidents/incidents.ts';
 import { axe, isFocused, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { waitForAnimations, waitVirtual } from '../support/waits.ts';
@@ -30,9 +29,14 @@ describe('the start page', () => {
 	it('shows a newcomer the route, and leads to the first lesson, the contents and the sandbox', async () => {
 		const page = await site.open('', MOVING);
 		expect(await page.title()).toContain(en.contents.title);
-		const stages = new Set(loadCourse('lessons').chapters.map((chapter) => (chapter.stage ?? chapter).title.en));
-		expect(await page.locator('.route h2').allTextContents()).toEqual([...stages]);
-		expect(await page.locator('[aria-current=step] h2').textContent()).toBe('Your first swarm');
+		expect(await page.locator('.route h2').allTextContents()).toEqual([
+			en.home.core.title,
+			'Go to production',
+			'Run the cluster',
+			'On call',
+			'History'
+		]);
+		expect(await page.locator('[aria-current=step] h3').textContent()).toBe('Your first swarm');
 		const articles = await page.locator('.articles a').all();
 		expect(await Promise.all(articles.map((link) => link.getAttribute('href')))).toEqual(
 			['deep-dive-build', 'access-mesh', 'classic-swarm', 'pi-swarm-mode', 'quick-start-swarm'].map(
@@ -44,6 +48,7 @@ describe('the start page', () => {
 		await page.getByRole('link', { name: en.home.sandboxOpen }).click();
 		await page.waitForSelector('.go .button');
 		await page.goBack();
+		await page.locator('.route summary', { hasText: 'Run the cluster' }).click();
 		await page.locator('.route a[href^="#/contents"]', { hasText: 'Accessing services' }).click();
 		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('Accessing services');
 		await page.locator('header .mark').click();
@@ -58,7 +63,7 @@ describe('the start page', () => {
 		async () => {
 			const page = await site.open('');
 			const article = page.locator('.route a[href^="https://blog.hypriot.com/"]');
-			const history = page.locator('.route summary');
+			const history = page.locator('.route summary').last();
 			expect(await history.textContent()).toContain(en.home.optional);
 			expect(await article.isVisible()).toBe(false);
 			await tabTo(page, history);
@@ -69,30 +74,32 @@ describe('the start page', () => {
 		}
 	);
 
-	it("doesn't continue from the last main lesson into the history chapters", { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/access-updates');
-		await page.locator('header .title').click();
-		await page.locator('.row[aria-current=true]').waitFor();
-		expect((await page.locator('header .stage').allTextContents()).slice(-2)).toEqual([
-			'On call',
-			'History · Optional'
-		]);
-		// Solve the incident that ends the main course, because it only suggests what to do next once it's fixed.
-		const last = loadCourse('lessons')
-			.chapters.findLast(({ stage }) => !stage?.optional)!
-			.lessons.at(-1);
-		const play = new LessonPlay(variantOf(incidents((id) => id === last)[0]!.languages[0]!, 1));
-		play.begin();
-		play.attempt(play.lesson.steps[0]!.solutions[0]!);
-		play.world.enterStep(MILESTONES.fixed);
-		play.until(() => false, 1);
-		const buffer = Buffer.from(JSON.stringify(play.world.recording()));
-		await page
-			.locator('header input[type=file]')
-			.setInputFiles({ name: 'fixed.json', mimeType: 'application/json', buffer });
-		await page.locator('#lesson footer').getByRole('link', { name: en.home.title }).click();
-		await page.waitForSelector('.route');
-	});
+	it(
+		"lists the core and the open lesson's stage in the menu, and leads from an incident to the core",
+		{ tags: 'full' },
+		async () => {
+			const page = await site.open('#/lesson/access-updates');
+			await page.locator('header .title').click();
+			await page.locator('.row[aria-current=true]').waitFor();
+			expect(await page.locator('header .stage').allTextContents()).toEqual([
+				en.home.core.title,
+				'Run the cluster · Optional'
+			]);
+			// Solve an incident, because it only suggests what to do next once it's fixed.
+			const last = 'incident-three-of-five';
+			const play = new LessonPlay(variantOf(incidents((id) => id === last)[0]!.languages[0]!, 1));
+			play.begin();
+			play.attempt(play.lesson.steps[0]!.solutions[0]!);
+			play.world.enterStep(MILESTONES.fixed);
+			play.until(() => false, 1);
+			const buffer = Buffer.from(JSON.stringify(play.world.recording()));
+			await page
+				.locator('header input[type=file]')
+				.setInputFiles({ name: 'fixed.json', mimeType: 'application/json', buffer });
+			await page.getByRole('button', { name: en.step.nextLesson('Your first swarm') }).click();
+			await heading(page).toBe('Create a swarm');
+		}
+	);
 
 	it(
 		"has the tour's diagram, its button and the first lesson on a phone's first screen, and pauses out of view",

@@ -139,7 +139,7 @@ describe('an incident', () => {
 	);
 
 	it('hides its title until the learner gives up, and offers another variant', { tags: 'full' }, async () => {
-		const page = await site.open('#/contents');
+		const page = await site.open('#/contents/on-call');
 		await press(page, en.surpriseMe);
 		await isReady(page);
 		expect(await page.locator('#lesson h1').innerText()).toBe(en.surprise);

@@ -69,7 +69,7 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 	await page.addInitScript(skipDay);
 	await page.evaluate(skipDay);
 	await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-	await card.getByText(practice.why.prediction).waitFor();
+	await card.getByText(practice.why.question).waitFor();
 	await card.getByRole('link').click();
 	await page.getByText(practice.note).waitFor();
 	await press(en.predict.skip);
@@ -92,4 +92,33 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 	await page.locator('#ending').waitFor();
 	await goHome();
 	expect(await progress()).toMatchObject({ done: ['back'], assisted: [] });
+});
+
+it('marks the incident that a lesson prepares for, and practises the steps that needed a hint', async () => {
+	const page = await site.open('#/contents');
+	await page.evaluate(() => {
+		const done = ['init', 'join', 'service', 'scale', 'lose', 'back'];
+		const progress = { step: 'back', done, assisted: [], answers: {} };
+		localStorage.setItem('swarmlab.progress.first-swarm', JSON.stringify(progress));
+		localStorage.setItem('swarmlab.practice.first-swarm', JSON.stringify({ hinted: ['init', 'scale'] }));
+	});
+	await page.reload();
+	await expect.poll(() => page.locator('.indented').innerText()).toContain(en.contents.ready);
+	await page.evaluate(() => (location.hash = '#/'));
+	await page.getByRole('link', { name: practice.start }).click();
+	await waitForMachines(page);
+	await expect
+		.poll(() => page.locator('#lesson footer button').allInnerTexts())
+		.toEqual([en.step.stuck.title, en.step.onward]);
+	await page.evaluate(() => window.swarmlab.run('docker swarm init', { node: 'mgr1' }));
+	await page.getByRole('button', { name: en.step.next('Run six copies') }).click();
+	await page.getByRole('heading', { name: 'Run six copies' }).waitFor();
+	await waitForMachines(page);
+	await page.evaluate(() => window.swarmlab.speed(100));
+	await page.evaluate(() => window.swarmlab.run('docker service scale web=6', { node: 'mgr1' }));
+	await expect
+		.poll(() => page.evaluate(() => localStorage.getItem('swarmlab.practice.first-swarm')))
+		.toContain('rounds');
+	await page.reload();
+	await page.getByRole('heading', { name: 'Run six copies' }).waitFor();
 });

@@ -150,7 +150,7 @@ it('lets you leave a lesson while the next step and a hint are still loading', {
 	});
 	await page.goto(`${site.origin}/#/lesson/first-swarm`);
 	await waitForPage(page);
-	await page.getByRole('button', { name: en.step.hint, exact: true }).click();
+	await page.locator('#lesson').press('Alt+h');
 	await page.evaluate(() => window.swarmlab.type('docker swarm init\r'));
 	await page.getByRole('button', { name: /^Next: / }).click();
 	await expect.poll(() => held.length).toBe(2);

@@ -15,7 +15,7 @@ import {
 } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
 import { listenTo, waitForLayout } from '../support/waits.ts';
-import { skipStep } from '../support/workspace.ts';
+import { skipStep, showHint } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
 
 const site = useSite().withoutMotion();
@@ -358,7 +358,7 @@ describe('from one lesson to the next', { tags: 'full' }, () => {
 		// Both lessons have a step called "join", so the page can't detect the switch by the step's ID alone.
 		const page = await site.open('#/lesson/pi-swarm-mode/join', { viewport: { width: 1200, height: 640 } });
 		const scrolled = () => page.locator('#lesson .scroll').evaluate((element) => element.scrollTop);
-		await page.getByRole('button', { name: en.step.hint, exact: true }).click();
+		await showHint(page);
 		await expect.poll(() => page.locator('.ladder').count()).toBe(1);
 		await page.locator('#lesson .scroll').evaluate((element) => (element.scrollTop = 80));
 		expect(await scrolled()).toBeGreaterThan(0);

@@ -6,7 +6,7 @@ import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { isFocused, screen, shows, useSite } from '../support/site.ts';
 import { waitForPanes, waitForAnimations } from '../support/waits.ts';
-import { chooseLanguage, fromMenu } from '../support/workspace.ts';
+import { chooseLanguage, fromMenu, showHint } from '../support/workspace.ts';
 import { BUGS, faultySite } from '../support/faulty-site.ts';
 
 const site = useSite(faultySite()).withoutMotion();
@@ -41,7 +41,7 @@ describe('the lesson', () => {
 
 	it('warns that a solution marks the step as assisted before it shows a line of it', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		await page.getByRole('button', { name: en.step.hint, exact: true }).click();
+		await showHint(page);
 		await expect.poll(() => page.locator('.ladder').textContent()).toContain('Hint 1');
 	});
 });

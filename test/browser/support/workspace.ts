@@ -68,6 +68,12 @@ export async function chooseLanguage(page: Page, language: Language): Promise<vo
 	else await fromMenu(page, LANGUAGE_INFO[language].short);
 }
 
+/** Opens the step's next hint through the "Stuck?" menu, by keyboard. */
+export async function showHint(page: Page): Promise<void> {
+	await page.getByRole('button', { name: en.step.stuck.title }).press('Enter');
+	await page.getByRole('menuitem', { name: en.step.hint }).press('Enter');
+}
+
 /** Skips the current step through the "Stuck?" menu, by keyboard, and waits for the next one. */
 export async function skipStep(page: Page): Promise<void> {
 	const title = await page.locator('#lesson h1').textContent();

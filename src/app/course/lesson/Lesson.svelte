@@ -223,7 +223,11 @@
 		</article>
 		{#if guide.canUnfold && !frame?.isWatched}<button class="unfold jump" onclick={unfold}>{t.unfold}</button>{/if}
 		{#if incident}<incident.Debrief {session} />
-		{:else if ending && (guide.isOver || frame?.isWatched)}<ending.Ending {session} {lesson} {announcer} />{/if}
+		{:else if ending && lessonNav.nextIndex === undefined && (guide.isOver || frame?.isWatched)}<ending.Ending
+				{session}
+				{lesson}
+				{announcer}
+			/>{/if}
 		{#if (hintsShown > 0 || linesShown > 0) && (!incident || session.isUnsolved)}
 			{@const extras = LESSON_EXTRAS.current}
 			{#if extras}

@@ -59,12 +59,12 @@
 	});
 
 	$effect(() => {
-		const { step, lesson, isPractice, isSimulated } = lessonNav;
+		const { step, lesson, nextIndex, isPractice, isSimulated } = lessonNav;
 		const isLast = step === (lesson?.steps.length ?? 0) - 1;
 		if (!guide.canLeave) announcer.completions.clear();
 		if (!isReady || !guide.isOver || (checks.length === 0 && !isLast)) return;
 		if (isLast && !isPractice) return announcer.complete('step', t.goals.lessonDone);
-		const hasNext = isSimulated && !isPractice && step !== last;
+		const hasNext = isSimulated && nextIndex !== undefined && step !== last;
 		const text = hasNext ? `${t.goals.stepDone} ${t.live.next}` : t.goals.stepDone;
 		// Wait for the text that the goals have revealed, so that the way on comes last.
 		const timer = setTimeout(() => announcer.complete('step', text));

@@ -12,7 +12,7 @@
 	import { deferredFlag } from '../../ui/dom/next-task.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { INCIDENT_TEXTS } from '../../catalog/incidents.ts';
-	import { overview, type ChapterView } from '../../catalog/overview.ts';
+	import { isReadyFor, overview, type LessonRow } from '../../catalog/overview.ts';
 	import { loadGlossary } from '../../catalog/site-index.ts';
 	import { suggestLessons } from './suggestions.ts';
 	import { storedWork } from './stored-work.ts';
@@ -28,14 +28,15 @@
 	let saved = $derived(saving.allProgress.all());
 	let last = $derived(lessons.last());
 	let chapters = $derived(overview(course.entries, settings.language, (id) => saved[id], last));
-	let rows = $derived(chapters.flatMap((chapter) => chapter.rows));
-	let left = $derived.by(() => {
-		const row = rows.find(({ here }) => here);
-		const at = row?.cells.findIndex(({ state }) => state === 'here') ?? -1;
-		return row && at >= 0 ? { row, at, cell: row.cells[at]! } : undefined;
-	});
-	let stages = $derived(stagesOf(chapters, settings.language));
-	let { next } = $derived(suggestLessons(stages, last, storedWork(course.entries, saved, saving.worlds)));
+	let stages = $derived(stagesOf(chapters, settings.language, settings.t.home.core));
+	let works = $derived(storedWork(course.entries, saved, saving.worlds));
+	let { next, step, isReturning } = $derived(suggestLessons(course.entries, stages, last, works));
+	/** The stage of the next lesson. A lesson of the core is also listed with its article. */
+	let here = $derived(stages.find(({ rows }) => rows.some(({ id }) => id === next?.id)));
+	/** The incidents that are also listed after their lesson, because the learner has prepared for them. */
+	let prepared = $derived(
+		chapters.flatMap(({ rows }) => rows.filter((row) => row.isElective && row.preparation && !row.preparation.missing))
+	);
 	let isGlossaryOpen = $state(false);
 	// Render the lesson list in a later task, because its hundreds of cells would delay keyboard input.
 	const list = deferredFlag();
@@ -45,21 +46,28 @@
 		if (!list.isDue) return;
 		const [, chapter = ''] = /^#\/contents\/([\w-]+)$/.exec(location.hash) ?? [];
 		const heading = document.getElementById(`chapter-${chapter}`);
+		heading?.closest('details')?.setAttribute('open', '');
 		heading?.scrollIntoView();
 		heading?.focus({ preventScroll: true });
 	});
 
+	/** Beside a core, a stage is folded until the learner takes one of its lessons. */
+	const isOpen = (stage: StageView): boolean =>
+		!stages[0]!.isCore ||
+		stage === here ||
+		stage.rows.some((row) => row.isElective && !row.difficulty && row.state !== 'new');
 	const hrefOf = (lesson: string, step = ''): string => `#/lesson/${lesson}${step && `/${step}`}`;
 </script>
 
 {#snippet stageHead(stage: StageView)}
-	{@const isHere = stage.rows.some(({ id }) => id === next?.id)}
+	{@const isHere = stage === here}
 	<StageMark {stage} {isHere} />
 	<h2 id="chapter-{stage.id}" tabindex="-1">
 		{stage.title}
 		{#if stage.chapters.length === 1}<code>Docker {stage.era}</code>{/if}
 	</h2>
 	{#if stage.optional}<span>{settings.t.home.optional}</span>{/if}
+	{#if stage.isCore}<span>{settings.t.home.size(stage.rows.length, stage.minutes)}</span>{/if}
 	{#if isHere}<strong>{settings.t.home.here}</strong>{/if}
 {/snippet}
 
@@ -73,46 +81,51 @@
 					{chapter.title} <code>Docker {chapter.era}</code>
 				</h3>
 			{/if}
-			{@render lessonsOf(chapter)}
+			<ol>
+				{#each chapter.rows as row (row.id)}
+					{@render lesson(row, false)}
+					{#each prepared.filter(({ preparation }) => preparation!.after === row.id) as incident (incident.id)}
+						{@render lesson(incident, true)}
+					{/each}
+				{/each}
+			</ol>
 			<p class="surprise"><Surprise rows={chapter.rows} /></p>
 			<Credit source={chapter.source} />
 		</section>
 	{/each}
 {/snippet}
 
-{#snippet lessonsOf(chapter: ChapterView)}
-	<ol>
-		{#each chapter.rows as row (row.id)}
-			<li class:here={row.id === next?.id}>
-				<a class="title" href={hrefOf(row.id)} title={row.summary}>{row.title}</a>
-				<ol class="cells" aria-label={settings.t.step.progress}>
-					{#each row.cells as cell, i (cell.id)}
-						<li>
-							<a
-								href={hrefOf(row.id, cell.id)}
-								title={cell.title}
-								aria-label="{i + 1}. {cell.title}, {states[cell.state]}"><Cell state={cell.state} /></a
-							>
-						</li>
-					{/each}
-					{#if row.difficulty}
-						<li class="difficulty">{INCIDENT_TEXTS[settings.language].current?.incident.difficulty(row.difficulty)}</li>
-					{/if}
-				</ol>
-				<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>
-				<span class="do">
-					{#if row.here}
-						<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
-					{:else if row.state === 'begun'}
-						<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
-					{:else if row.state === 'done'}
-						<button onclick={() => void lessons.startOver(row.id)}>{t.again}</button>
-					{:else if row.id === next?.id}<a href={hrefOf(row.id)}>{settings.t.home.begin}</a>
-					{/if}
-				</span>
-			</li>
-		{/each}
-	</ol>
+{#snippet lesson(row: LessonRow, isIndented: boolean)}
+	<li class:here={row.id === next?.id} class:indented={isIndented}>
+		<span class="name">
+			<a class="title" href={hrefOf(row.id)} title={row.summary}>{row.title}</a>
+			{#if isReadyFor(row)}<small class="ready">{t.ready}</small>
+			{:else if row.difficulty && row.isElective && row.state !== 'done'}
+				<small>{row.preparation ? t.after(row.preparation.missing!) : t.beyond}</small>
+			{/if}
+		</span>
+		<ol class="cells" aria-label={settings.t.step.progress}>
+			{#each row.cells as cell, i (cell.id)}
+				<li>
+					<a href={hrefOf(row.id, cell.id)} title={cell.title} aria-label="{i + 1}. {cell.title}, {states[cell.state]}"
+						><Cell state={cell.state} /></a
+					>
+				</li>
+			{/each}
+			{#if row.difficulty}
+				<li class="difficulty">{INCIDENT_TEXTS[settings.language].current?.incident.difficulty(row.difficulty)}</li>
+			{/if}
+		</ol>
+		<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>
+		<span class="do">
+			{#if row.state === 'begun'}
+				<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
+			{:else if row.state === 'done'}
+				<button onclick={() => void lessons.startOver(row.id)}>{t.again}</button>
+			{:else if row.id === next?.id}<a href={hrefOf(row.id)}>{settings.t.home.begin}</a>
+			{/if}
+		</span>
+	</li>
 {/snippet}
 
 <main>
@@ -120,18 +133,19 @@
 		<Logo size={60} />
 		<h1>{t.title}</h1>
 		<p class="lead">{t.lead}</p>
-		{#if left}
+		{#if next && step !== undefined}
+			{@const { id, title, cells } = next}
 			<div class="card">
 				<p>{settings.t.resume.goOn}</p>
-				<strong>{left.cell.title}</strong>
-				<p>{t.where(left.row.title, left.at + 1, left.row.cells.length)}</p>
-				<button class="button primary" onclick={() => lessons.resume(left.row.id)}
+				<strong>{cells[step]!.title}</strong>
+				<p>{t.where(title, step + 1, cells.length)}</p>
+				<button class="button primary" onclick={() => lessons.resume(id)}
 					>{t.resume}<Icon name="chevron-right" /></button
 				>
 			</div>
 		{:else if next}
 			<div class="card">
-				<p>{rows.some(({ state }) => state !== 'new') ? t.nextLesson : t.first}</p>
+				<p>{isReturning ? t.nextLesson : t.first}</p>
 				<strong>{next.title}</strong>
 				<p>{next.summary}</p>
 				<a class="button primary" href={hrefOf(next.id)}>{t.begin}<Icon name="chevron-right" /></a>
@@ -165,7 +179,7 @@
 		</ul>
 		{#each list.isDue ? stages : [] as stage (stage.id)}
 			{#if stage.optional}
-				<details class="stage" open>
+				<details class="stage" open={isOpen(stage)}>
 					<summary>{@render stageHead(stage)}<Icon name="chevron-down" /></summary>
 					{@render chaptersOf(stage)}
 				</details>
@@ -378,6 +392,27 @@
 	.here {
 		background: var(--honey-soft);
 		box-shadow: inset 4px 0 0 var(--honey);
+	}
+
+	.name {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: baseline;
+		column-gap: 0.625rem;
+	}
+
+	.indented .name {
+		padding-left: 1.25rem;
+	}
+
+	small {
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+	}
+
+	.ready {
+		color: var(--honey-ink);
+		font-weight: 600;
 	}
 
 	.title {

@@ -30,9 +30,11 @@
 	let last = $derived(lessons.last());
 	let saved = $derived(saving.allProgress.all());
 	let chapters = $derived(overview(app.course.entries, settings.language, (id) => saved[id], last));
-	let stages = $derived(stagesOf(chapters, settings.language));
+	let stages = $derived(stagesOf(chapters, settings.language, t.core));
 	let works = $derived(storedWork(app.course.entries, saved, saving.worlds));
-	let { goOn, next, others = [], following } = $derived(suggestLessons(stages, last, works));
+	let { next, step, isReturning, others, following } = $derived(
+		suggestLessons(app.course.entries, stages, last, works)
+	);
 	let practice = $derived(PRACTICE_TEXTS[settings.language]);
 	/** The current time. It's refreshed when the tab's visibility changes, because a tab can stay open overnight. */
 	let now = $state(Date.now());
@@ -41,7 +43,7 @@
 	let classwork = $derived(app.course.assignment && app.views.classwork.current);
 	const oneColumn = new MediaQuery('(max-width: 999.98px)');
 	/** In a single column, newcomers see the tour first. Everybody else has work to continue. */
-	let isTourFirst = $derived(oneColumn.current && !goOn && !app.course.assignment);
+	let isTourFirst = $derived(oneColumn.current && !isReturning && !app.course.assignment);
 </script>
 
 <svelte:document onvisibilitychange={() => (now = Date.now())} />
@@ -52,7 +54,7 @@
 	{/each}
 {/snippet}
 
-{#snippet tour()}<Demo lesson={goOn ? undefined : next?.id} />{/snippet}
+{#snippet tour()}<Demo lesson={isReturning ? undefined : next?.id} />{/snippet}
 
 <main class:tour-first={isTourFirst}>
 	<header>
@@ -68,23 +70,24 @@
 
 	<div class="learn">
 		{#if classwork}<classwork.HandIn />{/if}
-		{#if goOn}
+		{#if next && isReturning}
+			{@const { id, title, cells } = next}
 			<section class="card current" aria-labelledby="home-go-on">
 				<div>
-					<p>{goOn.resumed ? settings.t.resume.goOn : settings.t.contents.nextLesson}</p>
-					<h2 id="home-go-on">{goOn.resumed ? goOn.title : goOn.in}</h2>
-					{#if goOn.resumed}
-						{@const entry = app.course.entries.find(({ id }) => id === goOn.lesson)}
-						{@const where = settings.t.contents.where(goOn.in, goOn.step, goOn.of)}
+					<p>{step === undefined ? settings.t.contents.nextLesson : settings.t.resume.goOn}</p>
+					<h2 id="home-go-on">{step === undefined ? title : cells[step]!.title}</h2>
+					{#if step !== undefined}
+						{@const entry = app.course.entries.find((one) => one.id === id)}
+						{@const where = settings.t.contents.where(title, step + 1, cells.length)}
 						<p>{entry?.difficulty ? practice.incident : entry?.isProject ? practice.project(where) : where}</p>
 					{/if}
 				</div>
-				{#if goOn.resumed}
-					<button class="button primary" onclick={() => lessons.resume(goOn.lesson)}
+				{#if step !== undefined}
+					<button class="button primary" onclick={() => lessons.resume(id)}
 						>{settings.t.contents.resume}<Icon name="chevron-right" /></button
 					>
 				{:else}
-					<a class="button primary" href="#/lesson/{goOn.lesson}">{t.begin}<Icon name="chevron-right" /></a>
+					<a class="button primary" href="#/lesson/{id}">{t.begin}<Icon name="chevron-right" /></a>
 				{/if}
 				{#if others.length > 0}
 					<p class="more">
@@ -97,16 +100,18 @@
 						{practice.next}<a class="jump" href="#/lesson/{following.id}">{following.title}</a>
 					</p>{/if}
 			</section>
-		{:else if !next && stages.length > 0}<p class="card current">{t.finished}</p>{/if}
+		{:else if !next && stages.length > 0}<p class="card current">
+				{stages[0]!.isCore ? t.finishedCore : t.finished}
+			</p>{/if}
 		{#if review}
-			{@const { kind, entry, topic, why } = review}
+			{@const { kind, steps, entry, topic, why } = review}
 			<section class="card" aria-labelledby="home-practice">
 				<div>
 					<p>{practice.title}</p>
 					<h2 id="home-practice">
-						{headOf(entry, settings.language).steps.findLast(({ challenge }) => challenge)?.title}
+						{headOf(entry, settings.language).steps.find(({ id }) => id === steps[0])?.title}
 					</h2>
-					<p>{practice.what[kind](headOf(topic, settings.language).title)} {why && practice.why[why]}</p>
+					<p>{practice.what[kind](headOf(topic, settings.language).title, steps.length)} {why && practice.why[why]}</p>
 				</div>
 				<a
 					class="button"
@@ -115,7 +120,7 @@
 				>
 			</section>
 		{/if}
-		<Route {stages} {next} hasStart={!goOn} />
+		<Route {stages} {next} hasStart={!isReturning} />
 	</div>
 
 	<div class="try">

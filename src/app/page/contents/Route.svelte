@@ -20,6 +20,8 @@
 	let { stages, next, hasStart }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.home);
+	/** The stage of the next lesson. A lesson of the core is also listed with its article. */
+	let here = $derived(stages.find(({ rows }) => rows.some(({ id }) => id === next?.id)));
 	let articles = $derived(stages.slice(1).flatMap(({ chapters }) => chapters.filter(({ source }) => source)));
 </script>
 
@@ -37,7 +39,9 @@
 		{#if stage.era}<code>Docker {stage.era}</code>{/if}
 		<Surprise {rows} />
 	</div>
-	{#if chapters.length > 1}
+	{#if stage.isCore}
+		<!-- The contents list the core's chapters, with their credits. -->
+	{:else if chapters.length > 1}
 		<ul>
 			{#each chapters as chapter (chapter.id)}
 				<li>
@@ -53,7 +57,7 @@
 
 <ol class="route" aria-label={t.route}>
 	{#each stages as stage, i (stage.id)}
-		{@const isHere = stage.rows.some(({ id }) => id === next?.id)}
+		{@const isHere = stage === here}
 		<li aria-current={isHere ? 'step' : undefined} class:detour={stages[i + 1]?.optional}>
 			<StageMark {stage} {isHere} />
 			{#if stage.optional}

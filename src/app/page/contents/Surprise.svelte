@@ -1,7 +1,10 @@
-<!-- @component A button that opens a random incident without revealing its title. Unsolved incidents are preferred. -->
+<!--
+	@component A button that opens a random incident without revealing its title. It prefers those that the learner is
+	ready for, then unsolved ones.
+-->
 <script lang="ts">
 	import { randomSeed, chooseSurprise, INCIDENT_TEXTS } from '../../catalog/incidents.ts';
-	import type { LessonRow } from '../../catalog/overview.ts';
+	import { isReadyFor, type LessonRow } from '../../catalog/overview.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 
 	let { rows }: { rows: readonly LessonRow[] } = $props();
@@ -10,8 +13,9 @@
 	let t = $derived(incidents.length > 1 ? INCIDENT_TEXTS[app.settings.language].current?.incident : undefined);
 
 	function open(): void {
-		const open = incidents.filter(({ state }) => state !== 'done');
-		const lesson = chooseSurprise((open.length > 0 ? open : incidents).map(({ id }) => id));
+		const unsolved = incidents.filter(({ state }) => state !== 'done');
+		const pool = [incidents.filter(isReadyFor), unsolved].find(({ length }) => length > 0) ?? incidents;
+		const lesson = chooseSurprise(pool.map(({ id }) => id));
 		app.go({ page: 'lesson', lesson, step: String(randomSeed()) });
 	}
 </script>

@@ -2,6 +2,8 @@
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { inLanguage } from '../../../core/locale/languages.ts';
 import { dayOf, type PracticeLog } from '../../storage/progress/practice-log.ts';
+import { finalStepOf, hasEnded, isRequired } from '../../catalog/course-route.ts';
+import { stepsToPractise, troubleIn, type Trouble } from '../../catalog/missed-steps.ts';
 import type { CourseEntry } from '../../catalog/site-index.ts';
 
 /**
@@ -14,8 +16,8 @@ const INTERVALS = [1, 3, 7, 21, 60];
  * The weight of each sign that a lesson was difficult. `again` means that the learner needed help in the last practice
  * round.
  */
-const WEIGHTS = { again: 3, solution: 4, skipped: 3, hint: 2, prediction: 1 };
-type Help = keyof typeof WEIGHTS;
+const WEIGHTS = { again: 3, solution: 4, skipped: 3, hint: 2, question: 1 };
+type Help = Trouble | 'again';
 
 /** The saved data for a lesson that the learner has opened. */
 export interface SavedWork {
@@ -28,34 +30,21 @@ export interface SavedWork {
 
 export interface Review {
 	/** The kind of exercise. `incident` is an untried incident, and `variant` is a new variant of a finished incident. */
-	kind: 'challenge' | 'incident' | 'variant';
+	kind: 'steps' | 'challenge' | 'incident' | 'variant';
+	/** The IDs of the exercise's steps. */
+	steps: string[];
 	entry: CourseEntry;
 	/** The lesson that the exercise reviews. */
 	topic: CourseEntry;
 	why: Help | undefined;
 }
 
-const stepsOf = ({ languages }: CourseEntry): { id: string; challenge: boolean }[] => inLanguage(languages).steps;
-
-/** Returns the step that completes a lesson: its challenge, or its last step if it has no challenge. */
-function finalStepOf(entry: CourseEntry): { id: string; challenge: boolean } {
-	const steps = stepsOf(entry);
-	return steps.findLast(({ challenge }) => challenge) ?? steps.at(-1)!;
-}
-
-/** Returns true if the learner has completed the final step, or has read an incident's debrief. */
-function hasEnded({ entry, progress }: SavedWork): boolean {
-	const { id } = finalStepOf(entry);
-	return progress.done.includes(id) || (entry.difficulty !== undefined && progress.assisted.includes(id));
-}
-
-function isUnfinished(work: SavedWork): boolean {
-	const { entry, progress, savedAt } = work;
-	const ids = stepsOf(entry).map(({ id }) => id);
+function isUnfinished({ entry, progress, savedAt }: SavedWork): boolean {
+	const ids = inLanguage(entry.languages).steps.map(({ id }) => id);
 	if (ids.every((id) => progress.done.includes(id))) return false;
 	const at = ids.indexOf(progress.step);
 	// Once the challenge is done, the lesson only counts as unfinished if the learner has returned to an earlier step.
-	if (hasEnded(work) && !entry.isProject) return at < ids.indexOf(finalStepOf(entry).id);
+	if (hasEnded(entry, progress) && !entry.isProject) return at < ids.indexOf(finalStepOf(entry).id);
 	return (
 		progress.done.length > 0 || at > 0 || savedAt !== undefined || Object.values(progress.tries ?? {}).some(Boolean)
 	);
@@ -80,17 +69,17 @@ export function unfinishedWork(works: readonly SavedWork[], last: string | undef
  */
 function helpIn({ entry, progress, log }: SavedWork): Help[] {
 	if (log.at !== undefined) return log.rounds ? [] : ['again'];
-	const hasMissed = Object.entries(entry.expected ?? {}).some(([key, right]) => {
-		const choice = progress.first?.[key] ?? progress.answers[key]?.choice ?? -1;
-		return choice >= 0 && choice !== right;
-	});
-	const signs = {
-		solution: progress.assisted.length,
-		skipped: progress.skipped?.length,
-		hint: log.hinted?.length,
-		prediction: hasMissed
-	};
-	return (Object.keys(signs) as (keyof typeof signs)[]).filter((kind) => signs[kind]);
+	const trouble = troubleIn(progress, entry.expected, log.hinted);
+	return (Object.keys(trouble) as Trouble[]).filter((kind) => trouble[kind].length > 0);
+}
+
+/** Returns the exercise that repeats a finished lesson or incident, if it has one. */
+function repeatOf({ entry, progress, log }: SavedWork): Pick<Review, 'kind' | 'steps'> | undefined {
+	const trouble = troubleIn(progress, entry.expected, log.hinted);
+	const steps = stepsToPractise(inLanguage(entry.languages).steps, progress, trouble);
+	if (entry.isProject || steps.length === 0) return undefined;
+	const kind = entry.difficulty ? 'variant' : steps.length === 1 && steps[0]!.challenge ? 'challenge' : 'steps';
+	return { kind, steps: steps.map(({ id }) => id) };
 }
 
 /**
@@ -109,24 +98,20 @@ function dueOn(work: SavedWork): number {
 
 /**
  * Chooses the exercise to review now, among those that are due. Prefers topics that needed the most help, then required
- * topics, then the most overdue.
+ * topics, then an incident to a challenge that was solved unaided, then the most overdue.
  */
 export function chooseReview(
 	course: readonly CourseEntry[],
 	works: readonly SavedWork[],
 	now: number
 ): Review | undefined {
-	const ended = works.filter((work) => hasEnded(work) && !isUnfinished(work));
-	const repeats = ended
-		.filter(({ entry }) => !entry.isProject && finalStepOf(entry).challenge)
-		.map((work) => ({
-			kind: work.entry.difficulty ? ('variant' as const) : ('challenge' as const),
-			entry: work.entry,
-			work,
-			due: dueOn(work)
-		}));
+	const ended = works.filter((work) => hasEnded(work.entry, work.progress) && !isUnfinished(work));
+	const repeats = ended.flatMap((work) => {
+		const repeat = repeatOf(work);
+		return repeat ? { ...repeat, entry: work.entry, work, due: dueOn(work) } : [];
+	});
 	const isTried = (entry: CourseEntry): boolean =>
-		works.some((work) => work.entry.id === entry.id && (hasEnded(work) || isUnfinished(work)));
+		works.some((work) => work.entry.id === entry.id && (hasEnded(entry, work.progress) || isUnfinished(work)));
 	const learnedOn = new Map(ended.map((work) => [work.entry.id, endedOn(work)]));
 	const incidents = ended.flatMap((work) =>
 		course
@@ -134,13 +119,24 @@ export function chooseReview(
 			.map((entry) => {
 				const days = [work.entry.id, ...(entry.taughtIn ?? [])].map((id) => learnedOn.get(id) ?? Infinity);
 				// An incident is due one day after its lessons were finished or its topic was last practised.
-				return { kind: 'incident' as const, entry, work, due: Math.max(...days, dayOf(work.log.at ?? 0)) + 1 };
+				const due = Math.max(...days, dayOf(work.log.at ?? 0)) + 1;
+				return { kind: 'incident' as const, steps: [finalStepOf(entry).id], entry, work, due };
 			})
 	);
 	const needOf = (work: SavedWork): number => helpIn(work).reduce((sum, kind) => sum + WEIGHTS[kind], 0);
-	const isOptional = ({ entry }: SavedWork): number => Number(entry.chapter?.stage?.optional ?? false);
+	const isOptional = ({ entry }: SavedWork): number => Number(!isRequired(entry));
+	const isMastered = ({ kind, work }: { kind: string; work: SavedWork }): number =>
+		Number(kind === 'challenge' && needOf(work) === 0);
 	const [best] = [...repeats, ...incidents]
 		.filter(({ due }) => due <= dayOf(now))
-		.sort((a, b) => needOf(b.work) - needOf(a.work) || isOptional(a.work) - isOptional(b.work) || a.due - b.due);
-	return best && { kind: best.kind, entry: best.entry, topic: best.work.entry, why: helpIn(best.work)[0] };
+		.sort(
+			(a, b) =>
+				needOf(b.work) - needOf(a.work) ||
+				isOptional(a.work) - isOptional(b.work) ||
+				isMastered(a) - isMastered(b) ||
+				a.due - b.due
+		);
+	if (!best) return undefined;
+	const { kind, steps, entry, work } = best;
+	return { kind, steps, entry, topic: work.entry, why: helpIn(work)[0] };
 }

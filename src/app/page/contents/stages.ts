@@ -9,6 +9,7 @@ export interface StageView {
 	/** The stage's summary, or '' if it has none. */
 	summary: string;
 	optional: boolean;
+	isCore: boolean;
 	/** The stage's 1-based number, or 0 for an optional stage. */
 	number: number;
 	/** The simulated Docker version, or '' if the chapters use different versions. */
@@ -21,24 +22,36 @@ export interface StageView {
 	minutes: number;
 }
 
-/** Groups consecutive chapters that name the same stage. A chapter without a stage forms its own group. */
-export function stagesOf(chapters: readonly ChapterView[], language: Language): StageView[] {
-	const groups: ChapterView[][] = [];
-	for (const chapter of chapters) {
+/**
+ * Groups consecutive chapters that name the same stage. A chapter without a stage forms its own group. If the course has
+ * a core, that's the first stage, and all others are optional.
+ * @param core the core's title and summary
+ */
+export function stagesOf(
+	chapters: readonly ChapterView[],
+	language: Language,
+	core: { title: string; summary: string }
+): StageView[] {
+	const hasCore = chapters.some(({ rows }) => rows.some(({ isElective }) => isElective));
+	const groups: ChapterView[][] = hasCore ? [coreOf(chapters)] : [];
+	for (const chapter of hasCore ? electivesOf(chapters) : chapters) {
 		const group = groups.at(-1);
 		if (chapter.stage && chapter.stage.id === group?.[0]!.stage?.id) group.push(chapter);
 		else groups.push([chapter]);
 	}
 	let count = 0;
-	return groups.map((group) => {
+	return groups.map((group, index) => {
 		const { id, title, summary, era, stage } = group[0]!;
 		const rows = group.flatMap((chapter) => chapter.rows);
-		const optional = stage?.optional ?? false;
+		const isCore = hasCore && index === 0;
+		const optional = hasCore ? !isCore : (stage?.optional ?? false);
 		return {
 			id,
 			title: stage?.title[language] ?? title,
 			summary: stage?.summary?.[language] ?? (group.length === 1 ? summary : ''),
+			...(isCore && core),
 			optional,
+			isCore,
 			number: optional ? 0 : ++count,
 			era: group.every((chapter) => chapter.era === era) ? era : '',
 			chapters: group,
@@ -46,5 +59,23 @@ export function stagesOf(chapters: readonly ChapterView[], language: Language): 
 			done: rows.filter(({ state }) => state === 'done').length,
 			minutes: rows.reduce((sum, row) => sum + row.minutes, 0)
 		};
+	});
+}
+
+/** Returns the core's part of each chapter. A chapter's own ID stays with its optional part. */
+function coreOf(chapters: readonly ChapterView[]): ChapterView[] {
+	return chapters.flatMap((chapter) => {
+		const rows = chapter.rows.filter(({ isElective }) => !isElective);
+		return rows.length > 0 ? { ...chapter, id: `core-${chapter.id}`, stage: undefined, rows } : [];
+	});
+}
+
+/** Returns the optional part of each chapter. Articles stay whole, and incidents are in the order of their lessons. */
+function electivesOf(chapters: readonly ChapterView[]): ChapterView[] {
+	const ids = chapters.flatMap(({ rows }) => rows.map(({ id }) => id));
+	const placeOf = ({ id, preparation }: LessonRow): number => ids.indexOf(preparation?.after ?? id);
+	return chapters.flatMap((chapter) => {
+		const rows = chapter.rows.filter(({ isElective }) => isElective).sort((a, b) => placeOf(a) - placeOf(b));
+		return rows.length > 0 ? { ...chapter, rows: chapter.source ? chapter.rows : rows } : [];
 	});
 }

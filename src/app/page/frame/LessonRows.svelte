@@ -1,49 +1,46 @@
-<!-- @component One menu row per lesson, grouped by the stages of the course. -->
+<!-- @component One menu row per lesson, grouped by stage. Beside a core, only the open lesson's stage is listed. -->
 <script lang="ts">
-	import { headOf } from '../../catalog/site-index.ts';
+	import { overview } from '../../catalog/overview.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
+	import { stagesOf } from '../contents/stages.ts';
 
 	let { role }: { role?: 'menuitem' } = $props();
 	const app = useApp();
 	const { settings, course, router, lessonNav } = app;
 	let t = $derived(settings.t.top);
-	let progress = $derived.by(() => {
+	let open = $derived(router.route.page === 'lesson' ? lessonNav.lesson?.id : undefined);
+	let stages = $derived.by(() => {
 		// Track the open lesson's progress, because it can be saved while the menu is open.
 		void app.saving.progress;
-		return app.saving.allProgress.all();
+		const saved = app.saving.allProgress.all();
+		const chapters = overview(course.entries, settings.language, (id) => saved[id], undefined);
+		return stagesOf(chapters, settings.language, settings.t.home.core).filter(({ rows }) => {
+			const electives = rows.filter(({ isElective }) => isElective);
+			return electives.length === 0 || electives.some(({ id }) => id === open);
+		});
 	});
-	let stages = $derived(
-		course.entries.map(({ chapter }) => {
-			const title = (chapter?.stage ?? chapter)?.title[settings.language];
-			return chapter?.stage?.optional ? `${title} · ${settings.t.home.optional}` : title;
-		})
-	);
 </script>
 
-{#each course.entries as lesson, i (lesson.id)}
-	{@const head = headOf(lesson, settings.language)}
-	{@const isHere = router.route.page === 'lesson' && lesson.id === lessonNav.lesson?.id}
-	{#if stages[i] !== stages[i - 1]}<p class="stage">{stages[i]}</p>{/if}
-	{#if head}
-		{@const isDone = head.steps.every(({ id }) => progress[lesson.id]?.done.includes(id))}
+{#each stages as stage (stage.id)}
+	<p class="stage">{stage.optional ? `${stage.title} · ${settings.t.home.optional}` : stage.title}</p>
+	{#each stage.rows as { id, title, state, cells, minutes } (id)}
+		{@const isDone = state === 'done'}
 		<button
 			class="row lesson"
 			{role}
-			aria-current={isHere}
-			onclick={() => app.go({ page: 'lesson', lesson: lesson.id, step: '' })}
+			aria-current={id === open}
+			onclick={() => app.go({ page: 'lesson', lesson: id, step: '' })}
 		>
-			<Icon name={isDone ? 'check' : isHere ? 'chevron-right' : 'lesson'} />
+			<Icon name={isDone ? 'check' : id === open ? 'chevron-right' : 'lesson'} />
 			<span>
-				<strong>{head.title}</strong>
+				<strong>{title}</strong>
 				<small
-					>{isDone ? `${settings.t.contents.cells.done} · ` : ''}{t.steps(head.steps.length)}, {t.minutes(
-						head.minutes
-					)}</small
+					>{isDone ? `${settings.t.contents.cells.done} · ` : ''}{t.steps(cells.length)}, {t.minutes(minutes)}</small
 				>
 			</span>
 		</button>
-	{/if}
+	{/each}
 {/each}
 
 <style>

@@ -38,7 +38,7 @@ interface Entry {
 
 /**
  * Returns a class's lessons in the teacher's order. Consecutive lessons from the same chapter stay grouped, and the
- * course's stages are dropped.
+ * course's stages and core are dropped.
  * @param plan the class's plan, or undefined for the whole course
  */
 export function courseOf<T extends Entry>(course: readonly T[], plan: ClassPlan | undefined): readonly T[] {
@@ -51,6 +51,6 @@ export function courseOf<T extends Entry>(course: readonly T[], plan: ClassPlan 
 		if (seen.at(-1) !== chapter.id) seen.push(chapter.id);
 		const run = seen.filter((id) => id === chapter.id).length;
 		const { stage: _, ...rest } = chapter;
-		return { ...entry, chapter: { ...rest, id: run === 1 ? chapter.id : `${chapter.id}-${run}` } };
+		return { ...entry, isElective: false, chapter: { ...rest, id: run === 1 ? chapter.id : `${chapter.id}-${run}` } };
 	});
 }

@@ -17,6 +17,9 @@ export const contents = {
 		glossary: 'Glossary',
 		only: "Your progress is only saved in this browser. You don't need an account, and nothing is tracked.",
 		live: "Your progress is saved in this browser. While you're in the live class, it's also sent to your teacher.",
+		ready: "You're ready for this incident",
+		after: (lesson: string): string => `After “${lesson}”`,
+		beyond: 'Goes beyond the lessons',
 		legend: 'What the symbols mean',
 		cells: {
 			done: 'Done',
@@ -36,6 +39,8 @@ export const contents = {
 		here: "You're here",
 		optional: 'Optional',
 		finished: "You've finished the course.",
+		core: { title: 'The core', summary: 'Take these lessons in order. Everything else is optional.' },
+		finishedCore: "You've finished the core. Choose what to learn next from the optional parts below.",
 		articles: 'Or go straight to the lessons that follow an article:',
 		source: 'Based on ',
 		size: (lessons: number, minutes: number): string =>

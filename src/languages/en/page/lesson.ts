@@ -83,7 +83,7 @@ export const lesson = {
 		back: 'Back',
 		watch: 'Watch',
 		watchWhat: 'Let the lesson play itself from this step. Your own work is kept.',
-		hint: 'Hint',
+		hint: 'Show a hint',
 		next: (title: string): string => `Next: ${title}`,
 		/** Short button labels. The texts `next` and `nextLesson` must begin with these words. */
 		onward: 'Next',

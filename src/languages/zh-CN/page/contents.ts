@@ -17,6 +17,9 @@ export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'
 		glossary: '术语表',
 		only: '学习进度只保存在这个浏览器里。无需注册，也不会跟踪你的行为。',
 		live: '学习进度保存在这个浏览器里。加入课堂后，还会同步到教师机。',
+		ready: '现在可以排查这个故障了',
+		after: (lesson) => `先学“${lesson}”`,
+		beyond: '要用到课程以外的命令',
 		legend: '图例',
 		cells: {
 			done: '已完成',
@@ -36,6 +39,8 @@ export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'
 		here: '你在这里',
 		optional: '选学',
 		finished: '你已经学完了这门课程。',
+		core: { title: '主线课程', summary: '按顺序学完这几课就够了，其余都是选学。' },
+		finishedCore: '主线课程已经学完了。想继续深入，可以从下面的选学内容里挑。',
 		articles: '也可以直接学习根据文章改编的课程：',
 		source: '参考：',
 		size: (lessons, minutes) =>

@@ -78,7 +78,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		back: '上一步',
 		watch: '演示',
 		watchWhat: '从这一步开始自动演示，你自己的操作会保留。',
-		hint: '提示',
+		hint: '看提示',
 		next: (title) => `下一步：${title}`,
 		onward: '下一步',
 		onwardLesson: '下一课',

@@ -31,22 +31,36 @@ function offer(now: number, ...works: SavedWork[]): string | undefined {
 test('practice begins on the next calendar day, and at once for progress without dates', () => {
 	expect(offer(day(2))).toBeUndefined();
 	expect(offer(day(1, 23), work('first-swarm'))).toBeUndefined();
-	expect(offer(day(2, 0), work('first-swarm'))).toBe('challenge first-swarm');
-	expect(offer(day(1), work('first-swarm', { reached: {} }))).toBe('challenge first-swarm');
+	expect(offer(day(2, 0), work('first-swarm'))).toBe(`incident ${INCIDENT}`);
+	expect(offer(day(1), work('ship-stack', { reached: {} }))).toBe('challenge ship-stack');
 });
 
 const [key, right] = Object.entries(entries[1]!.expected!)[0]!;
 const answered = (choice: number): Partial<Progress> => ({ answers: { [key]: { choice, sure: 'guess' } } });
 
 test.each<[string, Partial<Progress>, PracticeLog]>([
-	['ship-stack solution', { assisted: ['crash'] }, {}],
-	['ship-stack skipped', { done: ['staff'], skipped: ['crash'] }, {}],
-	['ship-stack hint', {}, { hinted: ['staff'] }],
-	['ship-stack prediction', answered(right === 0 ? 1 : 0), {}],
-	['first-swarm', answered(right), {}],
-	['first-swarm', answered(-1), {}]
+	['steps ship-stack solution', { assisted: ['crash'] }, {}],
+	['steps ship-stack skipped', { done: ['staff'], skipped: ['crash'] }, {}],
+	['challenge ship-stack hint', {}, { hinted: ['staff'] }],
+	['steps ship-stack question', answered(right === 0 ? 1 : 0), {}],
+	[`incident ${INCIDENT}`, answered(right), {}],
+	[`incident ${INCIDENT}`, answered(-1), {}]
 ])('the lesson that needed help comes first: %s', (expected, progress, log) => {
-	expect(offer(day(2), work('first-swarm'), work('ship-stack', progress, log))).toBe(`challenge ${expected}`);
+	expect(offer(day(2), work('first-swarm'), work('ship-stack', progress, log))).toBe(expected);
+});
+
+test('practice asks the steps with a missed question or a hint, and not the challenge that was solved unaided', () => {
+	const missed = work(
+		'ship-stack',
+		{ ...answered(right), first: { [key]: right === 0 ? 1 : 0 } },
+		{ hinted: ['crash'] }
+	);
+	expect(chooseReview(entries, [missed], day(3))?.steps).toEqual([key.split('/')[0], 'crash']);
+});
+
+test("practice doesn't open a step whose homework points can still be won", () => {
+	const challengeFirst = work('ship-stack', { done: ['staff'] }, { hinted: ['crash'] });
+	expect(chooseReview(entries, [challengeFirst], day(3))?.steps).toEqual(['staff']);
 });
 
 test('the intervals grow with each round, and begin again after help', () => {

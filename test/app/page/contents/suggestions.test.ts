@@ -34,19 +34,19 @@ const ROUTE = [
 const stages = (kept: Record<string, Progress>, last?: string, course = COURSE): StageView[] =>
 	stagesOf(
 		overview(course, 'en', (id) => kept[id], last),
-		'en'
+		'en',
+		{ title: 'Core', summary: '' }
 	);
 const choices = (kept: Record<string, Progress>, last?: string, course = COURSE) =>
 	suggestLessons(
+		course,
 		stages(kept, last, course),
 		last,
 		course.flatMap((entry) => (kept[entry.id] ? { entry, progress: kept[entry.id]!, log: {}, savedAt: undefined } : []))
 	);
 
 test('a newcomer begins with the first lesson', () => {
-	const { goOn, next } = choices({});
-	expect(goOn).toBeUndefined();
-	expect(next?.id).toBe('first');
+	expect(choices({})).toMatchObject({ next: { id: 'first' }, isReturning: false });
 });
 
 test('in a course without stages, each chapter is a stage', () => {
@@ -68,42 +68,36 @@ test("chapters share the stage that they name, and an optional one isn't counted
 test('the route only leads through an optional stage if the learner has gone there', () => {
 	const done = at('b', 'a', 'b');
 	expect(choices({ two: done }, 'two', ROUTE).next?.id).toBe('first');
-	expect(choices({ first: done, one: done, two: done }, 'two', ROUTE)).toEqual({ next: undefined });
+	expect(choices({ first: done, one: done, two: done }, 'two', ROUTE).next).toBeUndefined();
 	expect(choices({ first: done, one: done, two: done }, 'older', ROUTE).next).toBeUndefined();
-	expect(choices({ older: at('b', 'a') }, 'older', ROUTE).goOn).toMatchObject({ lesson: 'older', resumed: true });
+	expect(choices({ older: at('b', 'a') }, 'older', ROUTE)).toMatchObject({ next: { id: 'older' }, step: 1 });
 	expect(choices({ older: done }, 'older', ROUTE).next?.id).toBe('old');
 	expect(choices({ older: done, old: done }, 'old', ROUTE).next?.id).toBe('first');
 });
 
 test("merely opening a lesson doesn't change the suggestion", () => {
-	expect(choices({}, 'one').goOn).toBeUndefined();
-	expect(choices({ one: at('a') }, 'one').goOn).toBeUndefined();
+	expect(choices({}, 'one')).toEqual(choices({}));
+	expect(choices({ one: at('a') }, 'one')).toEqual(choices({}));
 });
 
 test('a returning visitor resumes at the step where they stopped', () => {
-	expect(choices({ one: at('b', 'a') }, 'one').goOn).toEqual({
-		lesson: 'one',
-		title: 'Step b',
-		in: 'Lesson one',
-		step: 2,
-		of: 2,
-		resumed: true
-	});
+	expect(choices({ one: at('b', 'a') }, 'one')).toMatchObject({ next: { id: 'one' }, step: 1, isReturning: true });
 });
 
 test('after a completed lesson, suggests the next incomplete one, wrapping around at the end', () => {
 	const done = at('b', 'a', 'b');
-	expect(choices({ first: done }, 'first').goOn).toMatchObject({ lesson: 'one', step: 1, resumed: false });
-	expect(choices({ first: done, one: done, two: done }, 'first').goOn).toMatchObject({ lesson: 'old' });
-	expect(choices({ old: done }, 'old').goOn).toMatchObject({ lesson: 'first' });
+	expect(choices({ first: done }, 'first')).toEqual({ next: stages({})[1]!.rows[0], isReturning: true, others: [] });
+	expect(choices({ first: done, one: done, two: done }, 'first').next?.id).toBe('old');
+	expect(choices({ old: done }, 'old').next?.id).toBe('first');
 	const all = { first: done, one: done, two: done, old: done };
-	expect(choices(all, 'old').goOn).toBeUndefined();
+	expect(choices(all, 'old').next).toBeUndefined();
 	expect(stages(all, 'old').map((stage) => stage.done)).toEqual([1, 2, 1]);
 });
 
 test('unfinished work comes before the next lesson', () => {
 	expect(choices({ one: at('b', 'a'), older: at('b', 'a', 'b') }, 'older', ROUTE)).toMatchObject({
-		goOn: { lesson: 'one', step: 2, resumed: true },
+		next: { id: 'one' },
+		step: 1,
 		following: { id: 'old' }
 	});
 });
@@ -111,6 +105,33 @@ test('unfinished work comes before the next lesson', () => {
 test('after an incident, the route goes on where the learner left it', () => {
 	const course = [...COURSE, ...['down', 'slow'].map((id) => ({ ...lesson(id, 'on-call'), difficulty: 1 }))];
 	const done = at('b', 'a', 'b');
-	expect(choices({ first: done, down: done }, 'down', course).goOn?.lesson).toBe('one');
-	expect(choices({ down: done }, 'down', course).goOn?.lesson).toBe('slow');
+	expect(choices({ first: done, down: done }, 'down', course).next?.id).toBe('one');
+	expect(choices({ down: done }, 'down', course).next?.id).toBe('slow');
+});
+
+test('a core comes first, and the rest is optional, with articles whole and incidents in the order of their lessons', () => {
+	const elective = (entry: CourseEntry): CourseEntry => ({ ...entry, isElective: true });
+	const article = (entry: CourseEntry): CourseEntry => ({
+		...entry,
+		chapter: { ...entry.chapter!, source: { title: both('Post') } }
+	});
+	const course = [
+		{ ...lesson('first', 'begin'), incidents: ['slow'] },
+		elective(lesson('more', 'begin')),
+		elective(article(lesson('one', 'deep'))),
+		{ ...article(lesson('two', 'deep')), incidents: ['down'] },
+		...['odd', 'down', 'slow'].map((id) => elective({ ...lesson(id, 'on-call'), difficulty: 1 }))
+	];
+	const all = stages({ first: at('b', 'a', 'b') }, 'first', course);
+	expect(all.map(({ title, optional, rows }) => [title, optional, rows.map(({ id }) => id).join(' ')])).toEqual([
+		['Core', false, 'first two'],
+		['begin', true, 'more'],
+		['deep', true, 'one two'],
+		['on-call', true, 'slow down odd']
+	]);
+	expect(all[3]!.rows.map(({ preparation }) => preparation)).toEqual([
+		{ after: 'first', missing: undefined },
+		{ after: 'two', missing: 'Lesson two' },
+		undefined
+	]);
 });

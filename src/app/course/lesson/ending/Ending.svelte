@@ -15,7 +15,8 @@
 	import { verdictOf } from '../../../state/step-activity.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { PRACTICE_TEXTS } from '../../../catalog/practice-texts.ts';
-	import { COURSE_TITLES, lessons } from '../../../catalog/site-index.ts';
+	import { incidentAfter } from '../../../catalog/course-route.ts';
+	import { COURSE_TITLES, headOf } from '../../../catalog/site-index.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { componentOf } from '../blocks.ts';
 	import Prose from '../Prose.svelte';
@@ -48,12 +49,9 @@
 		return isUncounted ? undefined : expectedResult(prediction);
 	}
 
-	const isSolved = (id: string): boolean => (saving.allProgress.of(id)?.done.length ?? 0) > 0;
 	let incident = $derived.by(() => {
 		if (isEmbedded || !lessonNav.isSimulated) return undefined;
-		const ids = COURSE_TITLES.current?.course.find(({ id }) => id === lesson.id)?.incidents ?? [];
-		const chosen = ids.find((id) => !isSolved(id)) ?? ids[0];
-		return lessons.find(({ id }) => id === chosen);
+		return incidentAfter(lesson.id, COURSE_TITLES.current?.course ?? [], (id) => saving.allProgress.of(id));
 	});
 
 	let { step } = $derived(lessonNav.guide);
@@ -78,7 +76,7 @@
 		});
 	}
 
-	let incidentId = $derived(incident?.id);
+	let incidentId = $derived(incident?.entry.id);
 	function scrollTo(section: HTMLElement): void {
 		// Scroll again when the suggested incident loads, because it makes the section taller.
 		void incidentId;
@@ -108,11 +106,11 @@
 				<div lang={lesson.language}><Prose html={remember} small /></div>
 			{/if}
 			{#if incident}
-				{@const place = isSolved(incident.id) ? PRACTICE_STEP : ''}
+				{@const place = incident.isSolved ? PRACTICE_STEP : ''}
 				<p class="incident">
 					{place ? t.hasSolved : t.canSolve}
-					<a href={writeRoute({ page: 'lesson', lesson: incident.id, step: place })}
-						>{incident.title[settings.language]}</a
+					<a href={writeRoute({ page: 'lesson', lesson: incident.entry.id, step: place })}
+						>{headOf(incident.entry, settings.language).title}</a
 					>
 				</p>
 			{/if}

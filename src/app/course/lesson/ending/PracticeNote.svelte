@@ -1,5 +1,5 @@
 <!--
-	@component A note above a practice challenge or incident, explaining that it doesn't affect the learner's progress.
+	@component A note above each step of a practice session, explaining that it doesn't affect the learner's progress.
 -->
 <script lang="ts">
 	import { useSettings } from '../../../settings/settings.svelte.ts';

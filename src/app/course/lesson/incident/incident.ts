@@ -3,4 +3,3 @@ export { default as Clues } from './Clues.svelte';
 export { default as FixButton } from './FixButton.svelte';
 export { default as Head } from './Head.svelte';
 export { default as Tests } from './Tests.svelte';
-export { resumeIndex } from './resume-index.ts';

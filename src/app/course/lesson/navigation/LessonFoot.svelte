@@ -1,10 +1,11 @@
 <!--
-	@component The lesson's footer, with the Back, Watch, Hint, "Stuck?" and Next buttons. In the last step, Next opens the next
+	@component The lesson's footer, with the Back, Watch, "Stuck?" and Next buttons. In the last step, Next opens the next
 	lesson. The narrow layout shows the goal instead, and has all buttons but Next in the menu.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { classOf, courseOf } from '../../../storage/progress/learner.ts';
+	import { lessonsOf } from '../../../../classroom/class-plan.ts';
+	import { classOf } from '../../../storage/progress/learner.ts';
 	import { pageTurn } from '../../../ui/dom/clicker.ts';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -15,7 +16,7 @@
 	import { watchedStep } from '../../../routing/route.ts';
 	import Popover from '../../../ui/widgets/Popover.svelte';
 	import type { EmbedFrame } from '../embed-frame.ts';
-	import { INCIDENT, LESSON_EXTRAS } from '../lazy.ts';
+	import { ENDING, INCIDENT, LESSON_EXTRAS } from '../lazy.ts';
 	import { useNarrow } from '../narrow.ts';
 	import { pageThrough } from '../scrolling.ts';
 	import PaneSwitch from './PaneSwitch.svelte';
@@ -38,18 +39,16 @@
 	const { guide } = lessonNav;
 	let t = $derived(settings.t.step);
 	let first = $derived(lessonNav.isPractice ? lessonNav.step : (frame?.first ?? 0));
-	let next = $derived(
-		lessonNav.isPractice || lessonNav.step === frame?.last ? undefined : lessonNav.lesson?.steps[lessonNav.step + 1]
-	);
+	let nextIndex = $derived(lessonNav.step === frame?.last ? undefined : lessonNav.nextIndex);
+	let next = $derived(nextIndex === undefined ? undefined : lessonNav.lesson?.steps[nextIndex]);
 	let incident = $derived(lessonNav.lesson?.incident && INCIDENT.loaded);
 	let nextLesson = $derived.by(() => {
-		const titles = lessons.map((lesson) => ({ ...lesson, title: lesson.title[settings.language], chapter: null }));
-		const course = courseOf(titles, classOf(app.course.learner));
-		const at = course.findIndex(({ id }) => id === lessonNav.lesson?.id);
-		// Skip optional lessons, unless the current lesson is optional or a class plan defines the order.
-		const staysOnRoute = course === titles && !course[at]?.optional;
-		const from = incident && staysOnRoute ? incident.resumeIndex(at, app.saving.allProgress) : at;
-		return course.slice(from + 1).find(({ optional }) => !(staysOnRoute && optional));
+		const current = lessonNav.lesson?.id;
+		const planned = lessonsOf(classOf(app.course.learner)).flatMap((id) => lessons.find((one) => one.id === id) ?? []);
+		// A class stays together, so its lessons follow the teacher's order whatever the learner has finished.
+		if (planned.length > 0) return planned[planned.findIndex(({ id }) => id === current) + 1];
+		const chosen = ENDING.current?.nextLesson(app.course.entries, (id) => app.saving.allProgress.of(id), current);
+		return lessons.find(({ id }) => id === chosen?.id);
 	});
 	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint') && (!incident || session.isUnsolved));
 	/**
@@ -97,7 +96,7 @@
 		}
 		isCoolingDown = true;
 		setTimeout(() => (isCoolingDown = false), COOLDOWN_MS);
-		if (next) onturn(lessonNav.step + 1, true, guide.todo?.kind === 'left');
+		if (next) onturn(nextIndex!, true, guide.todo?.kind === 'left');
 		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
 	}
 	const watch = (): void => app.go({ page: 'lesson', lesson: lessonNav.lesson!.id, step: watchedStep(guide.step.id) });
@@ -109,8 +108,10 @@
 	let isFolded = $derived(narrow !== undefined && !frame?.isWatched);
 	let rows = $derived.by(() => {
 		const row = (icon: IconName, name: string, act: (() => unknown) | undefined) => ({ icon, name, act });
+		const hint = hasHints ? [row('hint', t.hint, guide.isAsked ? undefined : onhint)] : [];
+		if (!isFolded) return hint;
 		return [
-			hasHints && row('hint', t.hint, guide.isAsked ? undefined : onhint),
+			...hint,
 			lessonNav.step > first && row('chevron-left', t.back, () => onturn(lessonNav.step - 1, false)),
 			jump >= 0 && !lessonNav.isPractice && row('flag', jump > 0 ? t.challengeFirst : t.lessonFirst, takeShortcut),
 			canWatch && row('play', t.watch, watch),
@@ -137,7 +138,7 @@
 		event.stopPropagation();
 		if (pageThrough(document.querySelector('#lesson article'), by) || event.repeat) return;
 		// A presenter can't type, so an unfinished step is played, unless that gives a solution away.
-		const skips = by > 0 && next && !isReady && !isBusy && app.lessons.canWatch(lessonNav.lesson!, lessonNav.step);
+		const skips = by > 0 && next && !isReady && !isBusy && canWatch;
 		if (skips) onturn(lessonNav.step + 1, true);
 		else workspace.onTurn?.(by);
 	}
@@ -153,7 +154,7 @@
 	{#if isFolded}
 		{@render goal?.()}
 	{:else if lessonNav.isPractice}
-		<!-- No Back button, because a practice session has only one step. -->
+		<!-- No Back button, because practice only goes forward. -->
 	{:else if jump >= 0}
 		<button class="button ghost shortcut" onclick={firstClick(takeShortcut)}
 			>{jump > 0 ? t.challengeFirst : t.lessonFirst}</button
@@ -171,9 +172,7 @@
 		>
 	{/if}
 	{#if !frame?.isWatched}
-		{#if hasHints && !isFolded}
-			<button class="button ghost" disabled={guide.isAsked} onclick={firstClick(onhint)}>{t.hint}</button>
-		{:else if incident && guide.isDone && !session.isCauseHidden}
+		{#if incident && guide.isDone && !session.isCauseHidden}
 			<incident.FixButton {session} isRepeat />
 		{/if}
 		<Popover
@@ -193,9 +192,9 @@
 				<extras.Stuck
 					{session}
 					{first}
-					rows={isFolded ? rows : []}
+					{rows}
 					{onsolution}
-					onskip={next && (() => onturn(lessonNav.step + 1, true))}
+					onskip={next && (() => onturn(nextIndex!, true))}
 					onchoose={() => (isStuckOpen = false)}
 				/>
 			{/if}
@@ -205,8 +204,8 @@
 		<incident.FixButton {session} />
 	{:else if frame && !next}
 		<span class="onward">{@render frame.onward()}</span>
-	{:else if !lessonNav.isPractice && (next ?? nextLesson)}
-		{@const name = next ? t.next(next.title) : t.nextLesson(nextLesson!.title)}
+	{:else if next ?? (!lessonNav.isPractice && nextLesson)}
+		{@const name = next ? t.next(next.title) : t.nextLesson(nextLesson!.title[settings.language])}
 		<button
 			class="button next"
 			class:primary={isDue}

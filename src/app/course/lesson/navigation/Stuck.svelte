@@ -1,6 +1,6 @@
 <!--
-	@component The items of the "Stuck?" menu: a teacher's help, undo, restart, cheat sheet, solution and skip. None of them
-	discards the learner's work.
+	@component The items of the "Stuck?" menu: a hint, a teacher's help, undo, restart, cheat sheet, solution and skip.
+	None of them discards the learner's work.
 -->
 <script lang="ts">
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -17,7 +17,7 @@
 		session: Session;
 		/** Index of the step that the lesson begins with. */
 		first: number;
-		/** Rows to put first, for buttons that the footer has no room for. A row without `act` is disabled. */
+		/** Rows to put first: the hint, and buttons that the footer has no room for. A row without `act` is disabled. */
 		rows: readonly { icon: IconName; name: string; act: (() => unknown) | undefined }[];
 		/** Reveals the solution. Undefined if the step has none. */
 		onsolution: (() => void) | undefined;

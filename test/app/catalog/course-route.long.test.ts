@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { finalStepOf, incidentAfter, nextLesson } from '../../../src/app/catalog/course-route.ts';
+import { courseOf } from '../../../src/app/storage/progress/learner.ts';
+import type { Progress } from '../../../src/classroom/progress/progress.ts';
+import { courseEntries, inOrder } from '../../../src/site/lesson-files.ts';
+import { COURSE, courseLesson } from '../../lessons/course.ts';
+
+const lessons = COURSE.files.filter(({ language }) => language === 'en').map(courseLesson);
+const ids = inOrder(
+	COURSE.course,
+	lessons.map(({ id }) => id)
+);
+const course = courseEntries(ids, lessons, COURSE.course);
+const CORE = course.filter(({ isElective }) => !isElective).map(({ id }) => id);
+
+/** Returns the progress of a learner who has finished these lessons, in this order. */
+const after =
+	(finished: readonly string[]) =>
+	(id: string): Progress | undefined => {
+		if (!finished.includes(id)) return undefined;
+		const step = finalStepOf(course.find((entry) => entry.id === id)!).id;
+		return { step, done: [step], assisted: [], answers: {}, reached: { [step]: finished.indexOf(id) } };
+	};
+const next = (...finished: string[]): string | undefined => nextLesson(course, after(finished), finished.at(-1))?.id;
+
+/** Returns the lessons that Next leads through, after those that are finished. */
+function walk(...finished: string[]): string[] {
+	const id = next(...finished);
+	return id ? [id, ...walk(...finished, id)] : [];
+}
+
+test('Next leads a newcomer through the core, which has Raft, replicas and the mesh, and stops there', () => {
+	expect(walk()).toEqual(CORE);
+	expect(CORE).toEqual(expect.arrayContaining(['deep-dive-managers', 'deep-dive-services', 'access-mesh']));
+});
+
+test.each(COURSE.course.chapters.slice(1).filter(({ source }) => source))(
+	'Next follows the article $id whole',
+	({ lessons: [first, ...rest] }) => {
+		for (const before of [[], ['first-swarm'], ['first-swarm', 'deep-dive-backup']])
+			expect(walk(...before, first!).slice(0, rest.filter((id) => !before.includes(id)).length)).toEqual(
+				rest.filter((id) => !before.includes(id))
+			);
+	}
+);
+
+test("Next doesn't jump over a chapter's unfinished lessons, also after an incident", () => {
+	expect(next('deep-dive-logs')).toBe('deep-dive-build');
+	expect(next('deep-dive-logs', 'deep-dive-build')).toBe('deep-dive-managers');
+	expect(next('deep-dive-logs', 'deep-dive-build', 'incident-missing-worker')).toBe('deep-dive-managers');
+	expect(next('first-swarm', 'ship-data')).toBe('ship-stack');
+	expect(next('incident-no-leader')).toBe('first-swarm');
+});
+
+test('after the core, Next goes on through the optional chapters, but not into history', () => {
+	expect(walk(...CORE, 'ship-proxy')).toEqual(
+		ids.filter((id) => /^(ship|live|deep-dive|access)-/.test(id) && ![...CORE, 'ship-proxy'].includes(id))
+	);
+});
+
+test("a lesson's ending only offers an incident that the learner's lessons have prepared for", () => {
+	const offer = (...finished: string[]): string | undefined =>
+		incidentAfter(finished.at(-1)!, course, after(finished))?.entry.id;
+	expect(offer('deep-dive-build')).toBe('incident-missing-worker');
+	expect(offer('quick-start-names')).toBeUndefined();
+	expect(offer('ship-database', 'ship-proxy', 'quick-start-names')).toBe('incident-other-shops-page');
+	expect(offer('ship-resources', 'incident-empty-log', 'ship-resources')).toBe('incident-search-keeps-dying');
+});
+
+test("a class, or a site without the core's lessons, has no optional lessons", () => {
+	const planned = courseOf(course, { name: 'A', lessons: ['first-swarm', 'ship-proxy'], size: 100 });
+	const alone = courseEntries(['ship-proxy'], lessons, COURSE.course);
+	expect([...planned, ...alone].filter(({ isElective }) => isElective)).toEqual([]);
+});
