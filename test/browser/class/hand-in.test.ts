@@ -154,7 +154,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 		await seat.locator('dialog').waitFor({ state: 'detached' });
 	}
 	await says(seat, CARD, t.handIn.arrived('').slice(0, -1));
-	const empty = teacher.locator('tbody tr', { hasText: /Verified\s*0 of 10/ });
+	const empty = teacher.locator('tbody tr', { hasText: /Verified\D*0 of 10/ });
 	await empty.getByRole('button').click();
 	await teacher.getByText(t.marks.edit.title).click();
 	await teacher.getByLabel(t.marks.edit.sameAs).selectOption({ index: 1 });
