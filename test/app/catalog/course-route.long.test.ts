@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { finalStepOf, incidentAfter, nextLesson } from '../../../src/app/catalog/course-route.ts';
 import { courseOf } from '../../../src/app/storage/progress/learner.ts';
-import type { Progress } from '../../../src/classroom/progress/progress.ts';
+import { answerKey, type Progress } from '../../../src/classroom/progress/progress.ts';
 import { courseEntries, inOrder } from '../../../src/site/lesson-files.ts';
 import { COURSE, courseLesson } from '../../lessons/course.ts';
 
@@ -71,4 +71,16 @@ test("a class, or a site without the core's lessons, has no optional lessons", (
 	const planned = courseOf(course, { name: 'A', lessons: ['first-swarm', 'ship-proxy'], size: 100 });
 	const alone = courseEntries(['ship-proxy'], lessons, COURSE.course);
 	expect([...planned, ...alone].filter(({ isElective }) => isElective)).toEqual([]);
+});
+
+test('practice knows the answers to quizzes as well as predictions', () => {
+	const quizzes = lessons.flatMap(({ id, steps }) =>
+		steps.flatMap((step) =>
+			step.blocks.flatMap((block) => (block.type === 'quiz' ? { id, key: answerKey(step, block) } : []))
+		)
+	);
+	expect(quizzes.length).toBeGreaterThan(0);
+	expect(
+		quizzes.filter(({ id, key }) => course.find((entry) => entry.id === id)!.expected?.[key] === undefined)
+	).toEqual([]);
 });
