@@ -85,14 +85,14 @@ export const markTexts: MarkTexts = {
 	missing: (names) => `本站没有 ${names.join('、')}，这部分未计入成绩。`,
 	watch: {
 		one: '回放',
-		failed: '回放打不开。如果网络正常，可以到浏览器控制台查看原因。',
 		other: (n) => `回放另一份文件${n > 0 ? `的第 ${n} 次尝试` : ''}`,
 		nth: (n) => `回放第 ${n} 次尝试`,
 		title: (name) => `“${name}”做到了这里。`,
 		text: '点击浏览器的“后退”可返回班级页面。',
-		play: '从头播放'
+		play: '从头播放',
+		failed: '回放打不开。如果网络正常，可以到浏览器控制台查看原因。'
 	},
-	question: '有疑问，请确认',
+	question: '有疑问待确认',
 	decided: '已人工处理',
 	edit: {
 		title: '复核或改分',
