@@ -28,6 +28,7 @@ describe('a post passes with what the check says to paste', () => {
 			`Take two managers and two workers.\n\n${fence('docker node ls | grep Reachable')}`
 		],
 		['setup: docker-machine start a', ONE + fence('sudo poweroff') + fence('docker pull nginx') + fence('docker ps')],
+		['setup: echo example > ./pw.txt', ONE + fence('docker secret create pw ./pw.txt')],
 		['on b', TWO + fence('b$ docker run -d --name db nginx') + fence('docker stop db')],
 		[
 			'on a',

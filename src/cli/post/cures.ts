@@ -155,7 +155,7 @@ function forFile(name: string, failure: Failure): Cure {
 	const cause = forSkipped(failure)?.advice ?? `Nothing above saves ${name}.`;
 	const advice = `${cause} Show the file in a block with the hint "file ${name}"`;
 	if (/\.ya?ml$|Dockerfile/.test(name)) return { advice: `${advice}.` };
-	const folder = name.includes('/') ? `mkdir -p ${name.slice(0, -baseName(name).length)} && ` : '';
+	const folder = name.replace(/^\.\//, '').includes('/') ? `mkdir -p ${name.slice(0, -baseName(name).length)} && ` : '';
 	return { advice: `${advice}, or make one up.`, fix: suggest(`setup: ${folder}echo example > ${name}`, section) };
 }
 

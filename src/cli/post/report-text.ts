@@ -160,7 +160,7 @@ export function reportText(report: PostReport): string {
 		unused.length > 0 ? list('Not used', unused) : [],
 		causes,
 		fixes.some(({ hint }) => hint !== 'fails') ? [FAILS] : [],
-		guesses.length + fixes.length > 0 ? [HINTS, PASTING[format]] : [],
+		fixes.length > 0 ? [HINTS, PASTING[format]] : [],
 		lacksTag ? ["This page doesn't have <swarm-lab post></swarm-lab>, so readers won't see any buttons yet."] : [],
 		[totalsLine(report, buttons, causes.length)]
 	];
