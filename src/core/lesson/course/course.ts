@@ -4,7 +4,7 @@ import type { LessonDefaults } from '../parse/parse.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
 
 /** A group of chapters in a course. */
-export interface Stage {
+export interface CourseStage {
 	id: string;
 	title: Record<Language, string>;
 	summary?: Record<Language, string>;
@@ -23,7 +23,7 @@ export interface Chapter {
 	title: Record<Language, string>;
 	/** A short description of the chapter, shown on the start page. */
 	summary?: Record<Language, string>;
-	stage?: Stage;
+	stage?: CourseStage;
 	source?: Credit;
 	lessons: string[];
 }
@@ -95,19 +95,19 @@ function readIncidents(incidents: YamlNode): Map<string, string[]> {
 	);
 }
 
-function readStages(stages: YamlNode): Stage[] {
+function readStages(stages: YamlNode): CourseStage[] {
 	const problem = '`stages` must map the name of each stage to its settings, with at least a `title`.';
 	if (!stages.isMap) stages.fail(problem);
 	return stages.entries().map(([id, stage]) => {
 		if (!stage.isMap) stage.fail(problem);
-		const { title, summary, optional = false } = stage.checkKeys(STAGE_KEYS).value as Partial<Stage>;
+		const { title, summary, optional = false } = stage.checkKeys(STAGE_KEYS).value as Partial<CourseStage>;
 		if (!title) return stage.fail(problem);
 		if (typeof optional !== 'boolean') stage.get('optional').fail('`optional` must be `true` or `false`.');
 		return { id, title, ...(summary && { summary }), optional };
 	});
 }
 
-function findStage(reference: YamlNode, stages: readonly Stage[]): Stage {
+function findStage(reference: YamlNode, stages: readonly CourseStage[]): CourseStage {
 	const name = String(reference.value);
 	const others = stages.length > 0 ? `, or use one of these: ${stages.map(({ id }) => id).join(', ')}` : '';
 	return (

@@ -3,11 +3,11 @@ import { overview } from '../../../../src/app/catalog/overview.ts';
 import type { CourseEntry } from '../../../../src/app/catalog/site-index.ts';
 import { suggestLessons } from '../../../../src/app/page/contents/suggestions.ts';
 import { stagesOf, type StageView } from '../../../../src/app/page/contents/stages.ts';
-import type { Stage } from '../../../../src/core/lesson/course/course.ts';
+import type { CourseStage } from '../../../../src/core/lesson/course/course.ts';
 import type { Progress } from '../../../../src/classroom/progress/progress.ts';
 
 const both = (text: string) => ({ en: text, 'zh-CN': text });
-const lesson = (id: string, chapter: string, stage?: Stage): CourseEntry => ({
+const lesson = (id: string, chapter: string, stage?: CourseStage): CourseEntry => ({
 	id,
 	chapter: { id: chapter, title: both(chapter), summary: both(`About ${chapter}.`), ...(stage && { stage }) },
 	era: '28.2',
@@ -22,8 +22,8 @@ const lesson = (id: string, chapter: string, stage?: Stage): CourseEntry => ({
 });
 const COURSE = [lesson('first', 'begin'), lesson('one', 'deep'), lesson('two', 'deep'), lesson('old', 'classic')];
 const at = (step: string, ...done: string[]): Progress => ({ step, done, assisted: [], answers: {} });
-const RUN: Stage = { id: 'run', title: both('Run'), optional: false };
-const PAST: Stage = { id: 'past', title: both('Past'), summary: both('Long ago.'), optional: true };
+const RUN: CourseStage = { id: 'run', title: both('Run'), optional: false };
+const PAST: CourseStage = { id: 'past', title: both('Past'), summary: both('Long ago.'), optional: true };
 const ROUTE = [
 	lesson('first', 'begin'),
 	lesson('one', 'deep', RUN),
