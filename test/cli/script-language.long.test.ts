@@ -87,6 +87,12 @@ test.each([
 	expect(stderr).toContain(warning);
 });
 
+test('a command without a machine in its prompt gets a warning', () => {
+	expect(warningsOf(lessonWith('console', '$ docker node ls\nmgr1$ true'))).toContainEqual(
+		expect.stringMatching(/en.md:\d+: this line is shown as output, because its prompt names no machine/)
+	);
+});
+
 test('comments in a figure are never errors, but get a warning if they look like directives', () => {
 	const lines = '# machines are slow\n# Reboot wrk1\n# cluster 3m2w\nmgr1$ true';
 	expect(warningsOf(lessonWith('figure', figureText(lines)))).toEqual([

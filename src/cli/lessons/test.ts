@@ -212,7 +212,7 @@ function solve(play: LessonPlay, index: number, report: LessonReport): ActionRes
 				`the solution leaves a goal open${seedOf(play)}: ${describeOpenGoals(play, step, played)}`
 			)
 		);
-	checkPredictions(play, report);
+	else checkPredictions(play, report);
 	return played;
 }
 

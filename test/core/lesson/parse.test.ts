@@ -73,7 +73,12 @@ describe('authoring errors give the file, the line and the allowed values', () =
 		[
 			'an unknown name in a check',
 			`${HEAD}## Step {#one}\n${fence('check', 'goal: x', 'that: servics.web.running == 5')}`,
-			"lessons/a-lesson/en.md:11: there's a mistake in the expression `servics.web.running == 5`: Unknown variable: servics"
+			"lessons/a-lesson/en.md:11: there's a mistake in the expression `servics.web.running == 5`: Unknown variable: servics. Did you mean `services`?"
+		],
+		[
+			'operators from other languages',
+			`${HEAD}## Step {#one}\n${fence('check', 'goal: x', "that: swarm.quorum and swarm.leader = 'a or b'")}`,
+			'. Write `&&` instead of `and`. Write `==` to compare.'
 		],
 		[
 			'a field that no service has',

@@ -1,9 +1,30 @@
-import { compileExpression } from './compile.ts';
+import { nearestWord } from '../lesson-error.ts';
+import { compileExpression, EXPRESSION_VARIABLES } from './compile.ts';
 import { ExpressionLimitError, STRING_LITERAL } from './limits.ts';
 import { expandDefinitions, type Definitions } from './definitions.ts';
 import { unknownField } from './fields.ts';
 
 type Fail = (problem: string) => never;
+
+/** Operators from other languages, each with what CEL has instead. */
+const FOREIGN_OPERATORS: readonly (readonly [RegExp, string])[] = [
+	[/(?<![\w.])and\b/, 'Write `&&` instead of `and`.'],
+	[/(?<![\w.])or\b/, 'Write `||` instead of `or`.'],
+	[/(?<![\w.])not\b/, 'Write `!` instead of `not`.'],
+	[/(?<![=!<>])=(?!=)/, 'Write `==` to compare.']
+];
+
+const withoutStrings = (source: string): string => source.replace(new RegExp(STRING_LITERAL.source, 'g'), '');
+
+/** Returns the parser's message, followed by the cures for common slips. */
+function withAdvice(message: string, source: string, names: readonly string[]): string {
+	const unknown = /^Unknown variable: (\w+)/.exec(message)?.[1];
+	const near = unknown && nearestWord(unknown, [...EXPRESSION_VARIABLES, ...names], unknown.length / 3);
+	const code = withoutStrings(source);
+	const advice = FOREIGN_OPERATORS.flatMap(([pattern, cure]) => (pattern.test(code) ? cure : []));
+	if (near) advice.push(`Did you mean \`${near}\`?`);
+	return advice.length > 0 ? `${message}. ${advice.join(' ')}` : message;
+}
 
 /**
  * Validates a lesson's CEL expression, and returns it with all definitions expanded.
@@ -21,7 +42,9 @@ export function checkedExpression(
 		compileExpression(expression, names);
 	} catch (error) {
 		if (error instanceof ExpressionLimitError) return fail(error.message);
-		return fail(`there's a mistake in the expression \`${source}\`: ${(error as Error).message}`);
+		return fail(
+			`there's a mistake in the expression \`${source}\`: ${withAdvice((error as Error).message, source, names)}`
+		);
 	}
 	const problem = unknownField(expression);
 	return problem ? fail(problem) : expression;
@@ -33,7 +56,7 @@ export function checkedExpression(
  */
 export function checkedCondition(source: string, fail: Fail, definitions: Definitions = new Map()): string {
 	const expression = checkedExpression(source, fail, definitions);
-	const code = expression.replace(new RegExp(STRING_LITERAL.source, 'g'), '');
+	const code = withoutStrings(expression);
 	const name = /(?<![\w.])(files|test|programs|ran|runs|successes|lastFailed|printed)\b/.exec(code)?.[1];
 	return name ? fail(`\`# until\` looks at the cluster, so it can't use \`${name}\`.`) : expression;
 }

@@ -33,6 +33,9 @@ interface Options {
 	condition?: (source: string, line: number) => string;
 }
 
+const BARE_PROMPT =
+	'this line is shown as output, because its prompt names no machine. A command starts like `mgr1$ docker node ls`.';
+
 /** Parses and validates the code fences that contain commands. */
 export class ScriptFences {
 	constructor(
@@ -68,7 +71,10 @@ export class ScriptFences {
 			} else if (isTypedLine(content[i]!)) {
 				const problem = addTypedLine(content[i]!, blocks.findLast((block) => block.type === 'command')?.command);
 				if (problem) this.fail(line, problem);
-			} else output.push(content[i]!);
+			} else {
+				if (content[i]!.startsWith('$ ')) this.mistakes.warn(line, BARE_PROMPT);
+				output.push(content[i]!);
+			}
 		}
 		flush();
 		if (!blocks.some((b) => b.type === 'command'))
