@@ -109,6 +109,10 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	expect(await axe(teacher)).toEqual([]);
 	await press(cleo, t.live.ask.withdraw);
 	await says(teacher, '#requests', t.live.requests.title(1));
+	// A panel that covers the request makes way for it.
+	await press(teacher, t.homework.title);
+	await press(teacher, t.live.requests.title(1));
+	await teacher.locator('section.panel').waitFor({ state: 'detached' });
 
 	// The teacher rewinds Ben's cluster, repairs it, and projects it.
 	await teacher.getByRole('link', { name: t.live.requests.open }).click();

@@ -46,6 +46,7 @@
 	let adopted = $derived(plans.find(({ id }) => id === roster.plan.ready));
 	let live = $derived(LIVE.loaded);
 	let isTeaching = $derived(Boolean(live?.teaching.secret));
+	let helpCount = $derived(live?.teaching.seats.filter(({ help }) => help).length ?? 0);
 	/** True if the class is still being set up, so the ready plans are offered without opening a panel. */
 	let isNew = $derived(liveClass ? isTeaching && roster.plan.lessons.length === 0 && !assignment : rows.length === 0);
 	let name = $derived(assignment?.class.trim() || roster.plan.name.trim() || commonClass() || t.unnamed);
@@ -118,6 +119,10 @@
 			<button class="button" onclick={openProjector}>{t.projector}</button>
 			{#if standings.length > 0}
 				<button class="button" disabled={book.isGrading} onclick={saveCsv}><Icon name="save" />{t.saveCsv}</button>
+			{/if}
+			<!-- An open panel pushes the requests for help out of view. -->
+			{#if panel && helpCount > 0}
+				<button class="button primary" onclick={() => (panel = undefined)}>{t.live.requests.title(helpCount)}</button>
 			{/if}
 			{#if !isTeaching}
 				<button class="button primary" onclick={() => files.chooseFiles()}><Icon name="open" />{t.addFiles}</button>

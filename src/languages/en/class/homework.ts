@@ -33,7 +33,7 @@ export const homeworkTexts = {
 	},
 	site: 'Address of a published Swarmlab site',
 	notFromHome:
-		'This link won\'t work from home, because it points at your computer or your local network. Enter the address of a published site with these lessons. You can make one with "swarmlab site".',
+		'The link below won\'t work from home, because it points at your computer or your local network. Enter the address of a published site with these lessons. You can make one with "swarmlab site".',
 	badSite:
 		"This isn't a site's address. Copy it from your browser's address bar, such as https://example.org/swarmlab/.",
 	localSite:

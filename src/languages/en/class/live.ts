@@ -7,7 +7,7 @@ export const liveTexts = {
 	join: 'Join',
 	inside: (name: string): string => `You're in ${name}. Your teacher sees your progress and answers.`,
 	more: "See what's sent, or leave",
-	changed: 'Your teacher has set or changed an assignment.',
+	changed: 'Your teacher has set or changed the homework.',
 	open: 'Open it',
 	ended: 'Your teacher has ended the homework.',
 	unsent: (title: string): string =>

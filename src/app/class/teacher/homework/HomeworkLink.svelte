@@ -46,5 +46,5 @@
 		<Icon name={problem ? 'cut' : 'web'} size={18} />{problem ?? t.checkSite}
 	</p>
 {/if}
-<p>{liveClass ? t.inRoom : ''} {link || !liveClass ? t.send : ''}</p>
+<p><strong>{t.link}</strong><br />{liveClass ? t.inRoom : ''} {link || !liveClass ? t.send : ''}</p>
 <ClassLink link={link ?? `${siteAddress()}#/class/${writePlan(roster.plan)}`} label={t.link} />
