@@ -12,14 +12,20 @@ import { licenses, noticeOf } from '../licenses.ts';
 import { declarations } from './declarations.ts';
 
 /**
- * Stubs out Node's crypto module for bcryptjs, as its `browser` field does. bcryptjs only uses it to generate salts,
- * and we supply our own.
+ * Modules that we stub out, as the `browser` field of their importer does. bcryptjs only needs crypto for salts, and
+ * PostCSS its modules for source maps. Requiring one would put `createRequire` into a chunk that browsers load, too.
  */
-const withoutCrypto: Plugin = {
-	name: 'swarmlab-without-crypto',
+const STUBS: Readonly<Record<string, readonly string[]>> = {
+	bcryptjs: ['crypto'],
+	postcss: ['fs', 'path', 'url', 'source-map-js']
+};
+
+const withStubs: Plugin = {
+	name: 'swarmlab-stubs',
 	enforce: 'pre',
-	resolveId: (id, importer) => (id === 'crypto' && importer?.includes('bcryptjs') ? '\0no-crypto' : undefined),
-	load: (id) => (id === '\0no-crypto' ? 'export default {};' : undefined)
+	resolveId: (id, importer) =>
+		Object.entries(STUBS).some(([name, ids]) => ids.includes(id) && importer?.includes(name)) ? '\0stub' : undefined,
+	load: (id) => (id === '\0stub' ? 'export default {};' : undefined)
 };
 
 /**
@@ -30,7 +36,7 @@ await build({
 	configFile: false,
 	publicDir: false,
 	logLevel: 'warn',
-	plugins: [withoutCrypto, withoutWorker, svelte(SVELTE_FOR_STILLS), licenses({ isCompact: true })],
+	plugins: [withStubs, withoutWorker, svelte(SVELTE_FOR_STILLS), licenses({ isCompact: true })],
 	// Use yaml's browser build, because its Node build calls `require`, which browsers lack.
 	resolve: { alias: { yaml: resolve('node_modules/yaml/browser/index.js') } },
 	ssr: { noExternal: true },
