@@ -62,7 +62,7 @@ try {
 	// Two source files count as docs, because the manual links to them for the page's API and the iframe messages.
 	const isDoc = (name: string): boolean => /\.(md|png|gif)$|\/(api\/window-swarmlab|embed\/protocol)\.ts$/.test(name);
 	const docs = names.filter((name) => isDoc(name) && !sources.includes(name));
-	check(`its docs have ${(sizeOf(docs) / 1e6).toFixed(2)} MB, which is less than 1.11`, sizeOf(docs) < 1.11e6);
+	check(`its docs have ${(sizeOf(docs) / 1e6).toFixed(2)} MB, which is less than 0.91`, sizeOf(docs) < 0.91e6);
 	const inLib = (name: string): string => join(folder, 'node_modules/swarmlab/lib', name);
 	const editions = sizeOf([inLib('editions.br')]);
 	check(`the editions of its lessons have ${Math.round(editions / 1000)} kB, which is less than 150`, editions < 150e3);
