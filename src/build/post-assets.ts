@@ -7,9 +7,9 @@ import { POST_ASSETS } from '../site/post-copy/asset-list.ts';
  * them all. Any other lazy module counts as needed, so a new feature of the panel is never left out by mistake.
  */
 const NOT_FOR_POSTS = [
-	/\/src\/app\/(?:class|course|errors|essay)\//,
-	/\/src\/app\/(?:embed\/figure|page\/offline|tools\/connect|tools\/sandbox|work\/share)\//,
-	/\/src\/app\/page\/(?:frame\/(?:menus|start-projector)|state\/(?:practice|follow-step))\.ts$/,
+	/\/src\/app\/(?:catalog|class|connect|course|errors|essay)\//,
+	/\/src\/app\/(?:embed\/figure|page\/(?:contents|offline|share)|simulation\/autoplay|tools\/sandbox)\//,
+	/\/src\/app\/(?:page\/frame\/(?:menus|start-projector)|state\/(?:practice|follow-step))\.ts$/,
 	/\/src\/app\/work\/saving\/attempts\.ts$/,
 	/\/src\/(?:classroom|core\/lesson)\//,
 	/\/src\/languages\/[^/]+\/(?:class|figure|incident|obstacle|testing)\.ts$/,

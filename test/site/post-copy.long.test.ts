@@ -41,7 +41,7 @@ it('has every file that its pages link to, and that its scripts and styles impor
 
 it("has all the code of the simulation, the panes, the diagrams and a post's panel", () => {
 	const NEEDED =
-		/src\/(?:post|app\/(?:panes|cluster|embed\/(?:post|blocks)|tools\/drill)|core\/(?:api|docker|engine|images|linux|programs|shell|swarm))\/|languages\/[\w-]+\/(?:page|cluster|editor|notes|panel|keys|drill)\.ts/;
+		/src\/(?:post|app\/(?:panes|xterm|editor|cluster|embed\/(?:post|blocks)|tools\/drill)|core\/(?:api|docker|engine|images|linux|programs|shell|swarm))\/|languages\/[\w-]+\/(?:page|cluster|editor|notes|panel|keys|drill)\.ts/;
 	const sourcesOf = (folder: string): string[] =>
 		filesIn(folder)
 			.filter((name) => existsSync(`dist/${name}.map`))
