@@ -37,7 +37,7 @@ export async function packCourse(dist: string): Promise<{ name: string; bytes: B
  */
 function archiveName(): string {
 	const hash = createHash('sha256');
-	for (const name of filesIn(COURSE).filter((name) => !/^errors\/|\.DS_Store$/.test(name)))
+	for (const name of filesIn(COURSE).filter((name) => !/^(?:editions|errors)\/|\.DS_Store$/.test(name)))
 		hash.update(`\0${name}\0`).update(readFileSync(join(COURSE, name)));
 	return `course-${hash.digest('hex').slice(0, 16)}.br`;
 }
