@@ -1,4 +1,5 @@
 // Finds the IDs and placeholders in a post's commands. `play/things.ts` matches them with the cluster at the click.
+import { escapeRegExp } from '../core/formats/regex/escape.ts';
 import { NODE_ROW } from './machine-facts.ts';
 import { lineStart, POST_LIMITS } from './post-limits.ts';
 import type { Reference, ThingKind } from './post-types.ts';
@@ -96,6 +97,6 @@ function operandsOf(text: string): string[] {
 
 /** Replaces a reference wherever it's a whole word. */
 export function withValue(command: string, written: string, value: string): string {
-	const escaped = written.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(' ', ' +');
+	const escaped = escapeRegExp(written).replaceAll(' ', ' +');
 	return command.replace(new RegExp(`(?<![\\w./$-])${escaped}(?![\\w.-])`, 'g'), () => value);
 }

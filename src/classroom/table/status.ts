@@ -2,7 +2,7 @@ import { isRejected } from '../../core/grading/marks.ts';
 import { isQuestion } from '../../core/grading/submission.ts';
 import type { Marked } from './standing.ts';
 
-/** What a row asks of the teacher, from least to most. The verdict is the detail. */
+/** The statuses of a row in the class table, from the least to the most urgent for the teacher. */
 export const STATUSES = ['graded', 'missing', 'look'] as const;
 export type Status = (typeof STATUSES)[number];
 

@@ -20,7 +20,7 @@ interface Failure extends Attempt {
 	action: CheckedAction | undefined;
 	section: Section;
 	outline: Outline;
-	/** What has worked so far, also on earlier pages. */
+	/** The commands and files that have succeeded so far, including those on a series' earlier pages. */
 	successes: readonly Attempt[];
 }
 

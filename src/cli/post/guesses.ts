@@ -50,7 +50,10 @@ function guessedName({ block, code, hints }: Section): string | undefined {
 	return `${code.title} ${block.firstLine}`.includes(file.name) ? undefined : `file ${file.name}`;
 }
 
-/** Leaves out the blocks whose place hardly matters: those for a manager, and files, which follow their commands. */
+/**
+ * Returns the `on` hint for the machines that were guessed for a block. Commands for a manager get none, because any
+ * manager will do. Neither do files, which are saved where they're used.
+ */
 function guessedPlace({ block, code, hints }: Section): string | undefined {
 	const commands = block.actions.filter(
 		({ type, isSetup, remark, text }) => type === 'command' && !isSetup && !remark && !MANAGES_MACHINES.test(text)

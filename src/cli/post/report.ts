@@ -19,7 +19,7 @@ export interface Problem {
 	/** The earlier problem that this one repeats or follows from. */
 	cause?: Cause;
 	advice?: string;
-	/** A hint that may cure the problem, or else `fails`. The check hasn't tried it. */
+	/** The hint that the author should paste, which is `fails` if no cure is known. The check hasn't tried it. */
 	fix?: Suggestion;
 }
 

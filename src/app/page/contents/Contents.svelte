@@ -31,7 +31,7 @@
 	let stages = $derived(stagesOf(chapters, settings.language, settings.t.home.core));
 	let works = $derived(storedWork(course.entries, saved, saving.worlds));
 	let { next, step, isReturning } = $derived(suggestLessons(course.entries, stages, last, works));
-	/** The stage of the next lesson. A lesson of the core is also listed with its article. */
+	/** The first stage that lists the next lesson. A core lesson can also appear in its article's stage. */
 	let here = $derived(stages.find(({ rows }) => rows.some(({ id }) => id === next?.id)));
 	/** The incidents that are also listed after their lesson, because the learner has prepared for them. */
 	let prepared = $derived(

@@ -20,7 +20,7 @@
 	let { stages, next, hasStart }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.home);
-	/** The stage of the next lesson. A lesson of the core is also listed with its article. */
+	/** The first stage that lists the next lesson. A core lesson can also appear in its article's stage. */
 	let here = $derived(stages.find(({ rows }) => rows.some(({ id }) => id === next?.id)));
 	let articles = $derived(stages.slice(1).flatMap(({ chapters }) => chapters.filter(({ source }) => source)));
 </script>

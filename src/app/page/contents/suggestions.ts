@@ -13,7 +13,7 @@ export interface Suggestions {
 	isReturning: boolean;
 	/** The other unfinished lessons, most recent first. */
 	others: LessonRow[];
-	/** The lesson to start next, if `next` is unfinished work. */
+	/** The lesson that comes after `next`. Only set if `next` is a lesson that the learner has already begun. */
 	following?: LessonRow | undefined;
 }
 
