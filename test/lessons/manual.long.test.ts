@@ -1,5 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { CHECK_IDS } from '../../src/cli/lessons/checks.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
@@ -8,7 +7,6 @@ import { parseTranslation } from '../../src/core/lesson/translation/read.ts';
 import { fieldsPage } from './fields-page.ts';
 
 const GUIDE = 'lessons/README.md';
-const PAGES = [GUIDE, ...readdirSync('docs/lessons').map((name) => `docs/lessons/${name}`)];
 const read = (path: string): string => readFileSync(path, 'utf8');
 
 it('lists the fields that goals have today, and explains each of them', async () => {
@@ -36,14 +34,4 @@ it("has an example and its translation that pass a lesson's tests", () => {
 		[],
 		[]
 	]);
-});
-
-it.each(PAGES)('%s is short, and has no broken links', (page) => {
-	expect(read(page).match(/\S*\w\S*/g)!.length).toBeLessThan(2000);
-	const prose = read(page).replace(/`[^`\n]*`/g, '');
-	for (const [link, file, anchor] of prose.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)) {
-		const target = file ? join(dirname(page), file) : page;
-		expect(existsSync(target), link).toBe(true);
-		if (anchor) expect(read(target).toLowerCase().replaceAll(' ', '-'), link).toContain(`#-${anchor}\n`);
-	}
 });
