@@ -62,3 +62,31 @@ it.each([
 		`en.md:${line}: Put this text in quotes`
 	);
 });
+
+const REST = '~~~check\ngoal: B\nthat: "true"\n~~~\n~~~solution\nmgr1$ docker ps\n~~~\n';
+const warnedLines = (title: string, fence: string): number[] => {
+	const text = `---\nformat: 1\ntitle: ${title}\nsummary: B\n---\n## A {#a}\n~~~${fence}\n~~~\n${REST}`.replaceAll(
+		'~',
+		'`'
+	);
+	return (parseLesson(text, 'a', 'en', 'en.md', { chapter: '' }).warnings ?? []).map(({ line }) => line);
+};
+
+it.each([
+	[3, 'Lesson #2', 'check\ngoal: A\nthat: "true"'],
+	[8, 'A', 'check\ngoal: Remove the lines with # in front\nthat: "true"'],
+	[8, 'A', 'check\ngoal: 删除以 # 开头的行\nthat: "true"'],
+	[12, 'A', 'check\ngoal: A\nthat: "true"\nelse:\n  - when: "true"\n    say: Restart task #1.'],
+	[10, 'A', 'predict\nask: A\nchoices:\n  - Task #1\n  - "[x] No"']
+])('line %i gets a warning, because # cuts its text short (%s, %j)', (line, title, fence) => {
+	expect(warnedLines(title, fence)).toEqual([line]);
+});
+
+it.each([
+	'goal: "Restart task #1" # the first one\nthat: "true"',
+	'goal: Use C#\nthat: services.web.running == 2 # both tasks',
+	'goal: |\n  Restart task #1\n# a comment\nthat: true #always',
+	'goal: Restart it\n  # a comment\nthat: "true"'
+])('%j gets no warning', (fence) => {
+	expect(warnedLines('A', `check\n${fence}`)).toEqual([]);
+});

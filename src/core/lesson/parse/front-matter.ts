@@ -1,10 +1,13 @@
 import { LessonError } from '../lesson-error.ts';
+import { linesCutShort } from '../yaml/missing-quotes.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
 
 interface FrontMatter {
 	front: Record<string, unknown>;
 	/** Returns the line of a setting, or of a key nested in it. Returns 1 if the setting is missing. */
 	lineOf: (key: string, nestedKey?: string) => number;
+	/** The lines of the settings whose text a `#` has cut short. */
+	cutLines: number[];
 	body: string;
 	bodyLine: number;
 }
@@ -26,6 +29,7 @@ export function splitFrontMatter(text: string, file: string): FrontMatter {
 	return {
 		front: (root.value ?? {}) as Record<string, unknown>,
 		lineOf: (key, nestedKey = '') => (root.has(key) ? root.get(key).get(nestedKey).line : 1),
+		cutLines: linesCutShort(match[1]!, firstLine),
 		body: text.slice(match[0].length),
 		bodyLine: match[0].split('\n').length
 	};

@@ -18,7 +18,7 @@ import { readLinks } from './links.ts';
 import { Mistakes } from './mistakes.ts';
 import { splitParts, type Part } from './split-markdown.ts';
 import { withNoteKinds } from './unmarked-notes.ts';
-import { NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
+import { CUT_SHORT, NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import type { AdviceResolver } from './yaml-fences.ts';
 
 /** Default lesson settings from course.yaml. */
@@ -76,9 +76,11 @@ const isRepository = (name: unknown): name is string =>
 type SplitLesson = ReturnType<typeof splitFrontMatter> & { parts: Part[] };
 
 /** Splits a lesson's source into front matter, headings, fences and prose. */
-export function splitLesson(text: string, { file, report }: Mistakes): SplitLesson {
+export function splitLesson(text: string, mistakes: Mistakes): SplitLesson {
+	const { file, report } = mistakes;
 	// Strip single trailing spaces. Keep double spaces, which are a line break in Markdown.
 	const split = splitFrontMatter(text.replace(/(?<=\S)[ \t]$/gm, ''), file);
+	for (const line of split.cutLines) mistakes.warn(line, CUT_SHORT);
 	return { ...split, parts: splitParts(split.body, split.bodyLine, report) };
 }
 

@@ -1,11 +1,15 @@
 // Recognises text that needs quotes. js-yaml reports it as "bad indentation", an unknown tag or the like.
-import { load, type LoadOptions, type YAMLException } from 'js-yaml';
+import { EVENT_ID, load, parseEvents, SCALAR_STYLE, type LoadOptions, type YAMLException } from 'js-yaml';
 
 /** The advice for a value that should be text, but that YAML has read as a number, a list or a map. */
 export const NEEDS_QUOTES = 'Put this text in quotes, or YAML reads it as something else.';
 
+/** The warning for a text that a `#` has cut short. */
+export const CUT_SHORT = 'YAML drops the `#` and everything after it. Put the text that learners should see in quotes.';
+
 /** Matches what comes before a line's value: the indentation, the dashes of lists and a key. */
 const BEFORE_VALUE = /^ *(?:- +)*(?:[\w-]+: +)?/;
+const WORDS = /\p{L} \p{L}|\p{Script=Han}/u;
 /** Longest text that the advice repeats with its quotes. */
 const MAX_EXAMPLE = 200;
 
@@ -41,6 +45,25 @@ export function missingQuotes(
 		};
 	}
 	return undefined;
+}
+
+/**
+ * Returns the lines where an unquoted text seems to go on after a `#`, which starts a comment in YAML.
+ * @param text valid YAML
+ * @param firstLine the line number at which `text` starts in its file
+ */
+export function linesCutShort(text: string, firstLine: number): number[] {
+	if (!text.includes(' #')) return [];
+	const lines: number[] = [];
+	let [offset, line] = [0, firstLine];
+	for (const event of parseEvents(text, {})) {
+		if (event.type !== EVENT_ID.SCALAR || event.style !== SCALAR_STYLE.PLAIN || event.valueEnd < offset) continue;
+		for (; offset < event.valueEnd; offset++) if (text[offset] === '\n') line++;
+		const comment = /^ +#(\d)?/.exec(text.slice(offset));
+		// Settings and expressions often have real comments, so only words or a number such as `#1` are suspicious.
+		if (comment && (comment[1] || WORDS.test(text.slice(event.valueStart, offset)))) lines.push(line);
+	}
+	return lines;
 }
 
 /** Returns the 0-based line of the first syntax error, or Infinity if there's none. */

@@ -2,7 +2,7 @@ import type { Definitions } from '../expressions/definitions.ts';
 import { nearestWord, unknownKey } from '../lesson-error.ts';
 import type { Mistakes } from '../parse/mistakes.ts';
 import { checkedExpression } from '../expressions/read-expression.ts';
-import { NEEDS_QUOTES } from './missing-quotes.ts';
+import { CUT_SHORT, linesCutShort, NEEDS_QUOTES } from './missing-quotes.ts';
 import { isMap } from './read-yaml.ts';
 import { YamlNode } from './yaml-node.ts';
 
@@ -23,6 +23,7 @@ export class YamlBlock {
 		private readonly definitions: Definitions = new Map()
 	) {
 		this.root = YamlNode.parse(text, mistakes.file, line + 1);
+		for (const cut of linesCutShort(text, line + 1)) mistakes.warn(cut, CUT_SHORT);
 		const values = this.root.value;
 		if (!isMap(values)) this.root.fail(`this fence needs one or more of these keys: ${allowed.join(', ')}.`);
 		for (const key of Object.keys(values).filter((one) => !allowed.includes(one))) {
