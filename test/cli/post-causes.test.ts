@@ -45,6 +45,8 @@ test('suggests a hint that works, or the right spelling', () => {
 	const text = reportText(reportOn('a.md', page));
 	expect(text).toMatch(/1 more failure with this cause: line 3[^]*series="[^]*1 problem found, causing 1 more failure/);
 	expect(reportOn('a.md', `${/<div.*setup: docker.*/.exec(text)![0]}\n\n${page}`).problems).toEqual([]);
+	// Scripts that were written for 1.7.0 take the hint from the last line of `advice`.
+	expect(reportOn('a.md', page).problems[0]!.advice).toMatch(/<div data-swarmlab="setup: docker .*><\/div>$/);
 	expect(reportOn('a.md', post('docker network create back', 'docker network rm bakc')).problems).toMatchObject([
 		{ advice: 'Did you mean back?' }
 	]);

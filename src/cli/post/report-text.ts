@@ -3,7 +3,8 @@ import type { Question } from '../../post/post-types.ts';
 import { actionText, brief, REASONS } from './action-text.ts';
 import type { CheckedAction } from './check.ts';
 import type { Unused } from './guesses.ts';
-import type { ReportedBlock, Suggestion } from './outline.ts';
+import type { ReportedBlock } from './outline.ts';
+import { linesText, pasteLines } from './paste-lines.ts';
 import type { PostReport } from './report.ts';
 
 const REMARKS: Record<NonNullable<CheckedAction['remark']>, { status: string; text: string }> = {
@@ -31,17 +32,6 @@ const PASTING: Record<PostReport['format'], string> = {
 Where you can't use HTML, add a line to the block: # swarmlab: fails`,
 	html: 'If a generator writes this page, put the hints above the same blocks in its source.'
 };
-
-const linesText = (lines: readonly (number | undefined)[]): string =>
-	`line${lines.length > 1 ? 's' : ''} ${lines.map((line) => line ?? '?').join(', ')}`;
-
-/** Says where each hint goes. A hint for several blocks is printed once. */
-function pasteLines(suggestions: readonly Suggestion[], format: PostReport['format']): string[] {
-	return [...new Set(suggestions.map(({ paste }) => paste))].map((paste) => {
-		const lines = suggestions.filter((one) => one.paste === paste).map(({ line }) => line);
-		return `${format === 'html' ? 'before the code on' : 'above'} ${linesText(lines)}: ${paste}`;
-	});
-}
 
 function blockLines({ actions, line, firstLine, mayFail, broken }: ReportedBlock): string[] {
 	const row = (at: number | undefined, status: string, text: string): string =>
@@ -99,8 +89,8 @@ function problemLines({ file, problems, format }: PostReport): string[] {
 	const texts = problems.flatMap(({ line, message, advice, fix, cause }, i) => {
 		if (cause?.file === file) return [];
 		const paste =
-			fix &&
-			`${fix.hint === 'fails' ? "If it's meant to fail, or can't work in Swarmlab, paste" : 'Paste'} ${pasteLines([fix], format)[0]!}`;
+			fix?.hint === 'fails' &&
+			`If it's meant to fail, or can't work in Swarmlab, paste ${pasteLines([fix], format)[0]!}`;
 		const lines = cause
 			? [`${placeOf(cause.file, cause.line)}: this problem also affects ${file}`, ...followers(cause.file, cause.index)]
 			: [`${placeOf(file, line)}: ${message}`, ...followers(file, i), advice, paste];

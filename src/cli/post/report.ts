@@ -10,6 +10,7 @@ import { cureFor } from './cures.ts';
 import { guessesIn, unusedIn, type Unused } from './guesses.ts';
 import { creates, wordsOf } from './missing-things.ts';
 import { outlineOf, suggest, type Outline, type ReportedBlock, type Suggestion } from './outline.ts';
+import { pasteLines, type PostFormat } from './paste-lines.ts';
 import { isPage, readPost } from './read-post.ts';
 
 export interface Problem {
@@ -18,6 +19,7 @@ export interface Problem {
 	message: string;
 	/** The earlier problem that this one repeats or follows from. */
 	cause?: Cause;
+	/** What to do. If a hint is the cure, it ends with that hint's HTML. */
 	advice?: string;
 	/** The hint that the author should paste, which is `fails` if no cure is known. The check hasn't tried it. */
 	fix?: Suggestion;
@@ -34,7 +36,7 @@ export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	lacksJoin: boolean;
 	/** True if the post has a stack file or a command that creates a service, but no service has run. */
 	lacksServices: boolean;
-	format: 'markdown' | 'html';
+	format: PostFormat;
 	blocks: ReportedBlock[];
 	guesses: Suggestion[];
 	unused: Unused[];
@@ -94,7 +96,8 @@ export function reportOnSeries(pages: readonly Page[]): PostReport[] {
 		);
 		const { isFormed, machines } = plan.cluster;
 		const outline = { ...outlineOf(parts, blocks, markdown), machines, isInSeries: series !== undefined };
-		const problems = problemsOf(page, outline, causes);
+		const format = markdown ? 'markdown' : 'html';
+		const problems = problemsOf(page, format, outline, causes);
 		if (!hasButtons) {
 			const message =
 				blocks.length === 0
@@ -111,7 +114,7 @@ export function reportOnSeries(pages: readonly Page[]): PostReport[] {
 			isFormed,
 			lacksJoin,
 			lacksServices: checked.ranServices.length === 0 && parts.some(({ text }) => DEPLOYS.test(text)),
-			format: markdown ? 'markdown' : 'html',
+			format,
 			...checked,
 			blocks,
 			guesses: guessesIn(outline, continues !== undefined),
@@ -141,7 +144,7 @@ function reportBlock({ text, line }: PostPart, block: CheckedBlock | undefined, 
 	};
 }
 
-function problemsOf({ file, parts, plan }: Page, outline: Outline, causes: Causes): Problem[] {
+function problemsOf({ file, parts, plan }: Page, format: PostFormat, outline: Outline, causes: Causes): Problem[] {
 	const outcomes = outline.sections.flatMap((section) => outcomesOf(section.block).map((one) => ({ ...one, section })));
 	const problems = [
 		...plan.problems.map(({ part, kind, hint }): Problem => ({
@@ -161,7 +164,8 @@ function problemsOf({ file, parts, plan }: Page, outline: Outline, causes: Cause
 		const cause = causes.addFailure(attempt, self, cure?.fix && JSON.stringify([file, cure.fix]));
 		// The hint `fails` doesn't excuse set-up.
 		const fallback = problem.kind === 'setup' ? {} : { fix: suggest('fails', section) };
-		Object.assign(problem, cause ? { cause } : { ...fallback, ...cure });
+		const pasting = cure?.fix && { advice: `${cure.advice}\nPaste ${pasteLines([cure.fix], format)[0]!}` };
+		Object.assign(problem, cause ? { cause } : { ...fallback, ...cure, ...pasting });
 	}
 	return problems;
 }
