@@ -111,6 +111,8 @@ export interface ActionResult {
 	/** The machine that ran the command, if it wasn't the planned one. */
 	ranOn?: string;
 	replaced?: Replacement[];
+	/** What was left of the command, if only some of its parts were skipped. */
+	shortened?: string;
 }
 
 export interface Replacement {

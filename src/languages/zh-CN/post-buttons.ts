@@ -33,6 +33,8 @@ export const postButtons: PostButtonTexts = {
 	installedWhat: '模拟的机器自带 Docker，不用创建机器、配置系统，也不用登录镜像仓库。',
 	skipped: '已跳过这一步',
 	unsimulatedWhat: 'Swarmlab 跳过了无法模拟的命令，你的集群可能和文中的不一样。',
+	shortened: '已跳过一部分',
+	shortenedWhat: '这条命令有一部分 Swarmlab 无法模拟，实际执行的内容请看终端。',
 	replaced: (written, real) => `已把 ${written} 换成 ${real}。`,
 	kinds: {
 		container: '容器',

@@ -42,6 +42,4 @@ export interface PlayedAction extends ActionResult {
 	reason?: 'off' | 'busy' | 'syntax' | 'input' | 'endless' | 'stuck' | 'slow';
 	/** The error message if a file couldn't be saved. */
 	problem?: string;
-	/** What was left of the command, if only some of its parts were skipped. */
-	shortened?: string;
 }

@@ -106,7 +106,7 @@ export class BlockPlayer {
 			this.listener.onMachine(action.machine);
 			const result = yield* terminals.play(action);
 			if (result.status === 'failed') this.listener.onFailure(action, result, false);
-			const { reason: _, problem: __, shortened: ___, ...reported } = result;
+			const { reason: _, problem: __, ...reported } = result;
 			results.push(reported);
 		}
 	}

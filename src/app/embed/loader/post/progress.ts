@@ -57,7 +57,7 @@ export function describeRun(run: Run | undefined, mayFail: boolean, texts: PostB
 	return ['done', remarked('already').length > 0 ? texts.remarks.already : texts.remarks.unneeded];
 }
 
-/** Returns what the status leaves out: the replaced IDs, and the remarks that only apply to some of the commands. */
+/** Returns what the status leaves out: the replaced IDs, the skipped parts, and remarks that only apply to some commands. */
 export function noteOn(run: Run | undefined, texts: PostButtonTexts): Note | undefined {
 	const results = run?.outcome;
 	if (!Array.isArray(results)) return undefined;
@@ -75,6 +75,7 @@ export function noteOn(run: Run | undefined, texts: PostButtonTexts): Note | und
 		if (remark === 'unneeded') labelsByLine.set(texts.installedWhat, texts.installed);
 		if (remark === 'unsimulated') labelsByLine.set(texts.unsimulatedWhat, texts.skipped);
 	}
+	if (results.some(({ shortened }) => shortened)) labelsByLine.set(texts.shortenedWhat, texts.shortened);
 	const [label] = labelsByLine.values();
 	return label ? { label, lines: [...labelsByLine.keys()] } : undefined;
 }
