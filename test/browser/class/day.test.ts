@@ -113,6 +113,7 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	await press(teacher, t.homework.title);
 	await press(teacher, t.live.requests.title(1));
 	await teacher.locator('section.panel').waitFor({ state: 'detached' });
+	await says(teacher, ':focus', t.live.requests.open);
 
 	// The teacher rewinds Ben's cluster, repairs it, and projects it.
 	await teacher.getByRole('link', { name: t.live.requests.open }).click();

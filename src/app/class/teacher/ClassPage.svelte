@@ -3,7 +3,7 @@
 	Progress comes from a live class, or from files and codes that never leave this computer.
 -->
 <script lang="ts">
-	import { untrack } from 'svelte';
+	import { tick, untrack } from 'svelte';
 	import { classCsv } from '../../../classroom/table/csv.ts';
 	import { stepIdsOf } from '../../catalog/step-ids.ts';
 	import Cell from '../../course/lesson/navigation/StepCell.svelte';
@@ -80,6 +80,12 @@
 		sheet = undefined;
 	}
 
+	async function showRequests(): Promise<void> {
+		toggle(undefined);
+		await tick();
+		document.querySelector<HTMLElement>('#requests a')?.focus();
+	}
+
 	/** Opens the projector's window, or brings it to the front without losing its place. */
 	function openProjector(): void {
 		const projector = window.open('', 'swarmlab-projector', 'popup,width=1280,height=720');
@@ -122,7 +128,7 @@
 			{/if}
 			<!-- An open panel pushes the requests for help out of view. -->
 			{#if panel && helpCount > 0}
-				<button class="button primary" onclick={() => (panel = undefined)}>{t.live.requests.title(helpCount)}</button>
+				<button class="button primary" onclick={showRequests}>{t.live.requests.title(helpCount)}</button>
 			{/if}
 			{#if !isTeaching}
 				<button class="button primary" onclick={() => files.chooseFiles()}><Icon name="open" />{t.addFiles}</button>
