@@ -50,6 +50,10 @@
 		const chosen = ENDING.current?.nextLesson(app.course.entries, (id) => app.saving.allProgress.of(id), current);
 		return lessons.find(({ id }) => id === chosen?.id);
 	});
+	// Choosing the next lesson loads two modules. Start a step early, so that the last step opens with its button.
+	$effect(() => {
+		if (!frame && next && next === lessonNav.lesson?.steps.at(-1)) void nextLesson;
+	});
 	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint') && (!incident || session.isUnsolved));
 	/**
 	 * Target step of the shortcut that replaces the Back button, or -1 for none. The first step offers the challenge, and
