@@ -108,7 +108,10 @@ export class LessonNavigator {
 		// Each practice step gets new machines, so the steps in between needn't play in the learner's terminals.
 		if (this.isPractice && index !== this.step) {
 			if (!this.guide.isDone) session.notes.skipped[this.guide.step.id] = true;
-			return this.playTo(index);
+			await this.playTo(index);
+			// Save the new step before the learner types, or a reload would bring back the previous one.
+			if (this.isPractice && this.lesson?.id === lesson.id) session.changed();
+			return;
 		}
 		this.targetStep = index;
 		if (this.isNavigating || session.phase === 'starting') return;
@@ -205,8 +208,9 @@ export class LessonNavigator {
 	async startAt(lesson: Lesson, session: Session, index: number, era = lesson.era): Promise<void> {
 		this.step = this.targetStep = index;
 		for (const step of lesson.steps.slice(0, index)) session.notes.played[step.id] = true;
-		await session.start({ ...lessonRecording(lesson), era }, { lesson, step: index });
-		if (this.lesson?.id !== lesson.id || session.initial?.recording.lesson !== lesson.id) return;
+		const recording = { ...lessonRecording(lesson), era };
+		await session.start(recording, { lesson, step: index });
+		if (this.lesson?.id !== lesson.id || !session.hasStartedFrom(recording)) return;
 		this.showStep(index, 'replace');
 		if (index > 0) await (await AUTOPLAY.request()).restoreEnvironment(session, lesson, index);
 		if (this.targetStep !== this.step) await this.goToStep(this.targetStep);

@@ -281,6 +281,8 @@ export class Lessons {
 		lessonNav.targetStep = index ?? lessonNav.step;
 		workspace.diagram.reset(desk.focus);
 		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });
+		// The learner may have restarted the step, or opened another lesson, during the replay.
+		if (!session.hasStartedFrom(recording)) return true;
 		this.offerOtherTab();
 		if (isCurrent()) lessonNav.showStep(lessonNav.step, 'replace');
 		if (lessonNav.targetStep !== lessonNav.step) await lessonNav.goToStep(lessonNav.targetStep);

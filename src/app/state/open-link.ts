@@ -83,7 +83,7 @@ async function open(
 	app.notices.note = note || hasOwn ? { tone: 'plain', title: note ? t.says : t.yours, text, ...back } : undefined;
 	await opened;
 	const { session } = app;
-	if (!end || session?.initial?.recording !== beginning || session.stopped) return;
+	if (!end || !session?.hasStartedFrom(beginning) || session.stopped) return;
 	if (diagram) {
 		// The link's diagram stays like a saved choice, and is also shown in a step that names another one.
 		app.workspace.diagram.reset(diagram);

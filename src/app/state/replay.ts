@@ -20,8 +20,7 @@ export async function replay(
 ): Promise<void> {
 	await session.start(recording, { ...opening, playing: !recording.outcome });
 	// Skip the comparison if the simulation has stopped, or if another one was started in the meantime.
-	if (!recording.outcome || session.stopped || session.phase !== 'live' || session.initial?.recording !== recording)
-		return;
+	if (!recording.outcome || session.stopped || session.phase !== 'live' || !session.hasStartedFrom(recording)) return;
 	const replayed = await session.call('recording');
 	session.playback.resume();
 	const { replayNote } = await RECORDINGS.request();

@@ -114,6 +114,11 @@ it('marks the incident that a lesson prepares for, and practises the steps that 
 	await page.getByRole('button', { name: en.step.next('Run six copies') }).click();
 	await page.getByRole('heading', { name: 'Run six copies' }).waitFor();
 	await waitForMachines(page);
+	// A reload stays in this step, although nothing has been typed in it.
+	await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain('"step":"scale"');
+	await page.reload();
+	await page.getByRole('heading', { name: 'Run six copies' }).waitFor();
+	await waitForMachines(page);
 	await page.evaluate(() => window.swarmlab.speed(100));
 	await page.evaluate(() => window.swarmlab.run('docker service scale web=6', { node: 'mgr1' }));
 	await expect

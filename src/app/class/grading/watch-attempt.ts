@@ -39,7 +39,7 @@ export async function watchAttempt(
 		desk: { playing: false }
 	});
 	const { session } = app;
-	if (session?.initial?.recording !== shown || session.stopped) return;
+	if (!session?.hasStartedFrom(shown) || session.stopped) return;
 	workspace.setOpen('timeline', true);
 	const start = shown.inputs.find(({ type }) => type === 'key')?.t ?? 0;
 	const run = (): void => void session.time.seek(start - 1).then(() => session.time.play());

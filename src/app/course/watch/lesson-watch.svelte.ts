@@ -149,7 +149,8 @@ export class LessonWatch implements Watching {
 		const played = recording.inputs.findLast(({ type }) => type !== 'size')?.type === 'step' ? step : step + 1;
 		for (const { id } of lesson.steps.slice(0, played)) session.notes.played[id] = true;
 		await session.start(recording, { lesson });
-		if (app.lessonNav.lesson?.id === lesson.id) app.lessonNav.showStep(step, 'replace');
+		if (app.lessonNav.lesson?.id === lesson.id && session.hasStartedFrom(recording))
+			app.lessonNav.showStep(step, 'replace');
 	}
 
 	release(index = this.screening.step): void {

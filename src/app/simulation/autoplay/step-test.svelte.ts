@@ -131,7 +131,7 @@ class StepTest {
 			...(branches && { branches })
 		};
 		await session.start(recording, { lesson: session.initial!.lesson!, desk });
-		session.enterStep(step);
+		if (session.hasStartedFrom(recording)) session.enterStep(step);
 	}
 
 	private get round(): number | undefined {

@@ -226,6 +226,14 @@ export class Session {
 		return this.begin(recording, options).finally(endStarting);
 	}
 
+	/**
+	 * False if another `start` has replaced the one with `recording`. Check it before you enter a step after a start, or
+	 * that step's goals may be checked while the new simulation is still playing the earlier steps.
+	 */
+	hasStartedFrom(recording: Recording): boolean {
+		return this.initial?.recording === recording;
+	}
+
 	/** Resolves when the simulation is no longer starting, because it's live, has stopped or was closed. */
 	async started(): Promise<void> {
 		for (let last; last !== this.starting;) await (last = this.starting);
@@ -304,6 +312,7 @@ export class Session {
 		const lesson = this.initial?.lesson;
 		const step = this.step ?? this.facts.presentLesson?.current ?? -1;
 		await this.start(recording, { desk: uiStateOf(this), ...(lesson && { lesson }) });
+		if (!this.hasStartedFrom(recording)) return;
 		this.notes.clicks = clicks;
 		if (step >= 0) this.enterStep(step);
 	}

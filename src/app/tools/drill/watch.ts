@@ -29,7 +29,7 @@ export async function watch(run: Run, app: AppState, { drill, drillPage }: Repor
 	};
 	await opened;
 	const { session } = app.sandboxes;
-	if (session?.initial?.recording !== recording || session.stopped) return;
+	if (!session?.hasStartedFrom(recording) || session.stopped) return;
 	await session.time.seek(run.from);
 	if (app.session === session && !matchMedia('(prefers-reduced-motion: reduce)').matches) session.time.play();
 }

@@ -34,7 +34,7 @@
 		void openStack(stack, app, async () => {
 			await startMachines(machines);
 			// The learner may have opened another sandbox by now.
-			return sandboxes.session?.initial?.recording === machines ? sandboxes.session : undefined;
+			return sandboxes.session?.hasStartedFrom(machines) ? sandboxes.session : undefined;
 		});
 	}
 
