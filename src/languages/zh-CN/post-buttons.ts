@@ -34,7 +34,7 @@ export const postButtons: PostButtonTexts = {
 	skipped: '已跳过这一步',
 	unsimulatedWhat: 'Swarmlab 跳过了无法模拟的命令，你的集群可能和文中的不一样。',
 	shortened: '已跳过一部分',
-	shortenedWhat: '这条命令有一部分 Swarmlab 无法模拟，实际执行的内容请看终端。',
+	shortenedWhat: 'Swarmlab 无法模拟这条命令的一部分，终端里显示的是实际执行的内容。',
 	replaced: (written, real) => `已把 ${written} 换成 ${real}。`,
 	kinds: {
 		container: '容器',
