@@ -19,7 +19,7 @@ export interface Problem {
 	message: string;
 	/** The earlier problem that this one repeats or follows from. */
 	cause?: Cause;
-	/** What to do. If a hint is the cure, it ends with that hint's HTML. */
+	/** Tells the author how to fix the problem. If a hint fixes it, the text ends with that hint's HTML. */
 	advice?: string;
 	/** The hint that the author should paste, which is `fails` if no cure is known. The check hasn't tried it. */
 	fix?: Suggestion;

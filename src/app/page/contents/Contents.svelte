@@ -19,7 +19,7 @@
 	import Credit from './Credit.svelte';
 	import StageMark from './StageMark.svelte';
 	import Surprise from './Surprise.svelte';
-	import { stagesOf, type StageView } from './stages.ts';
+	import { stagesOf, stageWith, type StageView } from './stages.ts';
 
 	const { settings, workspace, course, saving, lessons, views } = useApp();
 	let classwork = $derived(course.assignment && views.classwork.current);
@@ -31,8 +31,7 @@
 	let stages = $derived(stagesOf(chapters, settings.language, settings.t.home.core));
 	let works = $derived(storedWork(course.entries, saved, saving.worlds));
 	let { next, step, isReturning } = $derived(suggestLessons(course.entries, stages, last, works));
-	/** The first stage that lists the next lesson. A core lesson can also appear in its article's stage. */
-	let here = $derived(stages.find(({ rows }) => rows.some(({ id }) => id === next?.id)));
+	let here = $derived(stageWith(stages, next));
 	/** The incidents that are also listed after their lesson, because the learner has prepared for them. */
 	let prepared = $derived(
 		chapters.flatMap(({ rows }) => rows.filter((row) => row.isElective && row.preparation && !row.preparation.missing))

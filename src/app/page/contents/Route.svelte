@@ -7,7 +7,7 @@
 	import Credit from './Credit.svelte';
 	import StageMark from './StageMark.svelte';
 	import Surprise from './Surprise.svelte';
-	import type { StageView } from './stages.ts';
+	import { stageWith, type StageView } from './stages.ts';
 
 	interface Props {
 		stages: readonly StageView[];
@@ -20,8 +20,7 @@
 	let { stages, next, hasStart }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.home);
-	/** The first stage that lists the next lesson. A core lesson can also appear in its article's stage. */
-	let here = $derived(stages.find(({ rows }) => rows.some(({ id }) => id === next?.id)));
+	let here = $derived(stageWith(stages, next));
 	let articles = $derived(stages.slice(1).flatMap(({ chapters }) => chapters.filter(({ source }) => source)));
 </script>
 

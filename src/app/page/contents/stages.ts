@@ -62,6 +62,11 @@ export function stagesOf(
 	});
 }
 
+/** Returns the first stage that lists the lesson. A core lesson can also appear in its article's stage. */
+export function stageWith(stages: readonly StageView[], lesson: LessonRow | undefined): StageView | undefined {
+	return stages.find(({ rows }) => rows.some(({ id }) => id === lesson?.id));
+}
+
 /** Returns the core's part of each chapter. A chapter's own ID stays with its optional part. */
 function coreOf(chapters: readonly ChapterView[]): ChapterView[] {
 	return chapters.flatMap((chapter) => {

@@ -16,7 +16,7 @@ const FOREIGN_OPERATORS: readonly (readonly [RegExp, string])[] = [
 
 const withoutStrings = (source: string): string => source.replace(new RegExp(STRING_LITERAL.source, 'g'), '');
 
-/** Returns the parser's message, followed by the cures for common slips. */
+/** Adds advice to the parser's message if the expression has a misspelt name or another language's operator. */
 function withAdvice(message: string, source: string, names: readonly string[]): string {
 	const unknown = /^Unknown variable: (\w+)/.exec(message)?.[1];
 	const near = unknown && nearestWord(unknown, [...EXPRESSION_VARIABLES, ...names], unknown.length / 3);

@@ -9,6 +9,7 @@ export const CUT_SHORT = 'YAML drops the `#` and everything after it. Put the te
 
 /** Matches what comes before a line's value: the indentation, the dashes of lists and a key. */
 const BEFORE_VALUE = /^ *(?:- +)*(?:[\w-]+: +)?/;
+/** Matches prose: two words in a row, or a Chinese character. */
 const WORDS = /\p{L} \p{L}|\p{Script=Han}/u;
 /** Longest text that the advice repeats with its quotes. */
 const MAX_EXAMPLE = 200;

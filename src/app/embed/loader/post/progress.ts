@@ -57,7 +57,7 @@ export function describeRun(run: Run | undefined, mayFail: boolean, texts: PostB
 	return ['done', remarked('already').length > 0 ? texts.remarks.already : texts.remarks.unneeded];
 }
 
-/** Returns what the status leaves out: the replaced IDs, the skipped parts, and remarks that only apply to some commands. */
+/** Returns the note under a block's status, such as which IDs were replaced or that a command was skipped. */
 export function noteOn(run: Run | undefined, texts: PostButtonTexts): Note | undefined {
 	const results = run?.outcome;
 	if (!Array.isArray(results)) return undefined;
