@@ -37,7 +37,7 @@ export const postButtons = {
 	skipped: 'This step was skipped',
 	unsimulatedWhat:
 		"Swarmlab has skipped a command that it doesn't simulate, so your cluster may differ from the post's.",
-	shortened: 'A part was skipped',
+	shortened: 'Skipped a part',
 	shortenedWhat: "Swarmlab doesn't simulate a part of this command. The terminal shows what ran.",
 	replaced: (written: string, real: string): string => `Replaced ${written} with ${real}.`,
 	kinds: {

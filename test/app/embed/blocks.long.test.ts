@@ -35,7 +35,7 @@ async function openLab(ask?: (question: Question) => Promise<unknown>) {
 			Infinity,
 			() => false
 		);
-	return { session, printed, closed, failures, play, untilRunning };
+	return { session, printed, closed, failures, player, play, untilRunning };
 }
 
 it("runs set-up in the reader's shell, and only shows it if it fails", async () => {
@@ -48,6 +48,13 @@ it("runs set-up in the reader's shell, and only shows it if it fails", async () 
 	expect(printed['boss']).toContain('missing: No such file');
 	expect(failures).toEqual(['cat missing: set-up']);
 	expect(session.files.shown?.path).toBe('/root/app/a.txt');
+});
+
+it('tells the page what ran of a partly skipped command', async () => {
+	const { player } = await openLab(() => Promise.resolve(0));
+	const actions = [command('yum install -y docker-ce && docker version'), command('docker version')];
+	const results = await player.play({ actions, setup: [], isHurried: true });
+	expect(results.map(({ shortened }) => shortened)).toEqual(['docker version', undefined]);
 });
 
 it('plays blocks in order and in the present, whatever the reader was doing', async () => {

@@ -165,7 +165,7 @@ it('describes blocks whose commands end differently', () => {
 	expect(describe([{ remark: 'unneeded' }, { ranOn: 'b' }])).toBe('Ran on b; Not needed here (1 of 2 commands)');
 	expect(describe([{ remark: 'unneeded' }, { remark: 'unsimulated' }])).toMatch(/^Not simulated;/);
 	expect(describe([{ remark: 'unsimulated' }])).toBe('Not simulated; This step was skipped');
-	expect(describe([{ shortened: 'docker info' }])).toBe('Ran on a; A part was skipped');
+	expect(describe([{ shortened: 'docker info' }])).toBe('Ran on a; Skipped a part');
 	expect(describe([shown])).toBe('Failed, as in the post');
 	expect(describe([shown], true)).toBe('Failed on a, as expected');
 	expect(describe([shown, { status: 'failed' }])).toMatch(/^1 of 2 failed on a/);
