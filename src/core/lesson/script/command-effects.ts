@@ -2,56 +2,15 @@
 import { forEachChild, parse, type Command, type SyntaxNode } from 'unbash';
 import { memoized } from '../../sim/memo.ts';
 import { dockerCommand, dockerWords } from '../snapshot/programs.ts';
+import { usesClientMachine } from './client-machine.ts';
+import { FILTERS, onlyReads, PURE } from './reading-programs.ts';
 
 const set = (names: string): ReadonlySet<string> => new Set(names.split(/\s+/));
 
-/** Programs that use nothing of the machine that they run on. */
-const PURE = set(': echo false printf seq sleep true');
-/** Programs that use nothing of the machine if they read from a pipe. */
-const FILTERS = set('awk base64 cat column cut grep head jq less more sed sort tail tr uniq wc');
-const READERS = set('df dig du free getent id ls lsmod nc netstat nslookup ping ps pwd ss top uname uptime whoami');
 /** Commands that show something, or only change the shell that runs them. */
-const LOOKS_AROUND = set('[ cd clear export help history man stat test tree type unset which');
+const LOOKS_AROUND = set('[ cd clear export help history man test tree type unset which');
 /** Programs that only show something if they have no arguments. */
-const LOOKS_IF_BARE = set('date env hostname visitors');
-
-const DOCKER_READERS =
-	/^docker (?:help|diff|history|images|info|port|search|stats|top|version|stack config|stack services|context show|system df|(?:\w+ )?(?:events|inspect|logs|ls|ps))$/;
-
-/** Programs that only read, unless their arguments match. */
-const WRITES_WITH = new Map([
-	['awk', /system|inplace|print[^}]*[>|]|getline|(?:^| )-f/],
-	[
-		'curl',
-		/(?:^| )(?:-[a-zA-Z]*[oOdFTXcDK]|--(?:output|remote-name|data|json|form|upload|request|cookie-jar|dump|config))/
-	],
-	['dmesg', /(?:^| )-[a-z]*[cCnDE]|clear/],
-	['journalctl', /--(?:vacuum|rotate|flush|sync)/],
-	['sed', /(?:^| )(?:-[a-zA-Z]*[if]|--in-place)|[\s/;\d$][gp]*[we](?: |$)|^[we] /],
-	['sort', /(?:^| )(?:-[a-zA-Z]*o|--output)/],
-	['tcpdump', /(?:^| )-[a-zA-Z]*w/],
-	['uniq', /(?:^| )[^-\d ]/]
-]);
-/** Matches curl's options that look like a change, but name no file or ask for none. */
-const CURL_NO_CHANGE = /(?:[oD]|--output|--dump-header) ?(?:\/dev\/null|-)(?= |$)|(?:X|--request) ?(?:GET|HEAD)\b/g;
-
-/** Programs that only read if their arguments match. */
-const READS_WITH = new Map([
-	['apt', /^(?:list|show|search|policy)\b/],
-	['apt-mark', /^show/],
-	['dpkg', /^-[lLs]/],
-	['exportfs', /^(?:-[vs])?$/],
-	['hostnamectl', /^$/],
-	['ip', /^(?:-\S+ )*\w+(?: (?:show|list|ls|get)\b.*)?$/],
-	['iptables', /(?:^| )(?:-[nvx]*[LSC]|--list)/],
-	['ip6tables', /(?:^| )(?:-[nvx]*[LSC]|--list)/],
-	['mount', /^$/],
-	['swarm', /^list\b/],
-	['systemctl', /^(?:status|is-|list-|cat|show)/],
-	['tar', /^-?t/],
-	['ufw', /^(?:status|show|version|app (?:list|info))/],
-	['wget', /^(?!.*--(?:post|method)).*(?:O ?(?:-|\/dev\/null)(?: |$)|--spider)/]
-]);
+const LOOKS_IF_BARE = set('env visitors');
 
 /** Programs that run their arguments, with the options of theirs that take a value. */
 const WRAPPERS = new Map([
@@ -59,21 +18,6 @@ const WRAPPERS = new Map([
 	['watch', /^-n$/],
 	['xargs', /^-[nIPLd]$/]
 ]);
-
-/** Returns true if a program changes nothing, given its name and arguments. */
-export function onlyReads(words: readonly string[]): boolean {
-	const forDocker = dockerWords(words);
-	if (forDocker) {
-		const { name, args } = dockerCommand(forDocker);
-		if (/^docker swarm (?:join-token|unlock-key)$/.test(name)) return !args.some((word) => word.startsWith('--rotate'));
-		if (name !== 'docker compose') return DOCKER_READERS.test(name);
-		return /^(?:-\S+ [^-\s]\S* |--[\w-]+=\S+ )*(?:config|ps|logs|ls|version)(?: (?!.*-o)|$)/.test(args.join(' '));
-	}
-	const [name = '', ...args] = words;
-	const text = name === 'curl' ? args.join(' ').replace(CURL_NO_CHANGE, '') : args.join(' ');
-	if (WRITES_WITH.has(name)) return !WRITES_WITH.get(name)!.test(text);
-	return READS_WITH.get(name)?.test(text) ?? [PURE, FILTERS, READERS].some((names) => names.has(name));
-}
 
 /** Returns true if no command of a line changes anything. */
 export function changesNothing(line: string): boolean {
@@ -121,14 +65,6 @@ export function onlyTalksToDocker(line: string, mayLook = false): boolean {
 		if (name === 'docker') return !usesClientMachine(args);
 		return (mayLook || (isPiped && FILTERS.has(name))) && onlyReads(words);
 	});
-}
-
-/** Returns true if the docker client would choose another engine, or write files or settings on its own computer. */
-function usesClientMachine(words: readonly string[]): boolean {
-	const { name, args } = dockerCommand(words);
-	if (/^docker (?:save|export|build|buildx|compose)$/.test(name))
-		return args.some((word) => /^(?:-o|--output|cp$)/.test(word));
-	return /^(?:\$|-(?!v$|-version|-help))/.test(words[0] ?? '') || /^docker (?:cp|login|logout|context)\b/.test(name);
 }
 
 /**

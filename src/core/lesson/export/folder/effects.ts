@@ -1,7 +1,7 @@
 // Classifies the effects of a typed command, based on the programs that it ran.
 
 import { absolutePath } from '../../../sim/fs/paths.ts';
-import { onlyReads } from '../../script/command-effects.ts';
+import { onlyReads } from '../../script/reading-programs.ts';
 import { INTERRUPTED } from '../strict/failures.ts';
 import { isWorkFile, type Program, type TypedCommand } from './history.ts';
 
