@@ -55,17 +55,29 @@ export class ConfChangeRefused extends Error {
 }
 
 /**
- * Thrown when the leader's commit index is beyond the end of this member's log, for example after its disk was restored
- * from an old backup. etcd/raft panics in this case, which crashes the daemon.
- *
- * Source: etcd/raft log.go, commitTo. Reproduced on Docker 20.10.24 by restoring an older /var/lib/docker/swarm.
+ * Thrown when a member finds out that its log lacks committed entries, for example after its disk was restored from an
+ * old backup. etcd/raft panics in this case, which crashes the daemon.
  */
 export class LogLost extends Error {
 	override readonly name = 'LogLost';
 
-	constructor(index: number, lastIndex: number) {
-		super(
+	/**
+	 * The leader's commit index is beyond the end of a follower's log.
+	 *
+	 * Source: etcd/raft log.go, commitTo. Reproduced on Docker 20.10.24 by restoring an older /var/lib/docker/swarm.
+	 */
+	static onFollower(index: number, lastIndex: number): LogLost {
+		return new LogLost(
 			`tocommit(${index}) is out of range [lastIndex(${lastIndex})]. Was the raft log corrupted, truncated, or lost?`
 		);
+	}
+
+	/**
+	 * A follower has committed entries beyond the end of the leader's log, and the leader has no snapshot to send instead.
+	 *
+	 * Source: etcd/raft v3.6.0 raft.go, maybeSendSnapshot.
+	 */
+	static onLeader(): LogLost {
+		return new LogLost('need non-empty snapshot');
 	}
 }

@@ -69,6 +69,11 @@ function handleAppendRejected(raft: Raft, message: Message, progress: Progress):
 	// Starting at the follower's hint, skip back over our entries whose term is greater than `logTerm`, because they
 	// can't match.
 	const hint = logTerm > 0 ? raft.log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
+	// After a restore, two logs can differ in committed entries, so that no append ever matches. etcd/raft then probes
+	// again at once, without end. We wait for the next heartbeat, because the simulation couldn't keep up.
+	const hasDiverged =
+		progress.state === 'probe' && index > 0 && index === progress.match && index === progress.next - 1;
+	if (hasDiverged) return raft.ignore(message, 'its committed entries differ');
 	if (!progress.maybeDecrease(index, hint)) return raft.ignore(message, 'stale');
 	if (progress.state === 'replicate') progress.becomeProbe();
 	sendAppend(raft, from);

@@ -138,7 +138,7 @@ export class RaftLog {
 
 	commitTo(index: number): void {
 		if (index <= this.committed) return;
-		if (index > this.lastIndex()) throw new LogLost(index, this.lastIndex());
+		if (index > this.lastIndex()) throw LogLost.onFollower(index, this.lastIndex());
 		this.committed = index;
 		this.trace?.({ type: 'commit', index });
 	}

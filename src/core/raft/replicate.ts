@@ -1,4 +1,5 @@
 /** Sends entries, heartbeats and snapshots from the leader to its followers. */
+import { LogLost } from './errors.ts';
 import { invariant } from './invariant.ts';
 import type { Entry, Message, PeerId } from './message.ts';
 import type { Progress } from './progress.ts';
@@ -34,7 +35,7 @@ export function maybeSendAppend(raft: Raft, to: PeerId, evenIfEmpty: boolean): b
 	const { log } = raft;
 	const index = progress.next - 1;
 	const logTerm = log.term(index);
-	// The preceding entry has been compacted, so the follower needs a snapshot.
+	// The preceding entry has been compacted, or lost with our disk, so the follower needs a snapshot.
 	if (logTerm === undefined) return maybeSendSnapshot(raft, to, progress);
 
 	// If the in-flight window is full, send an empty append. Its response frees the window, which would otherwise stay
@@ -56,6 +57,7 @@ function maybeSendSnapshot(raft: Raft, to: PeerId, progress: Progress): boolean 
 	// Snapshots are large, so don't send one to an inactive follower.
 	if (!progress.recentActive) return false;
 	const snapshot = raft.log.snapshot();
+	if (snapshot.index === 0 && progress.match > raft.log.lastIndex()) throw LogLost.onLeader();
 	invariant(snapshot.index > 0, '%s needs a snapshot, but there is none', to);
 	progress.becomeSnapshot(snapshot.index);
 	raft.send({ type: 'MsgSnap', from: raft.id, to, term: raft.term, snapshot });

@@ -41,7 +41,9 @@ describe('errors', () => {
 
 	test('an impossible state throws an error that has the log indexes', () => {
 		const host = new Host('1', { log: [1] });
-		expect(() => host.receive({ type: 'MsgHeartbeat', from: '2', term: 1, commit: 5 })).toThrow(new LogLost(5, 1));
+		expect(() => host.receive({ type: 'MsgHeartbeat', from: '2', term: 1, commit: 5 })).toThrow(
+			LogLost.onFollower(5, 1)
+		);
 		host.raft.ready();
 		expect(() => host.raft.ready()).toThrow(InvariantError);
 	});

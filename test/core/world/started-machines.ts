@@ -7,6 +7,9 @@ export interface StartedMachines {
 	/** Runs a command to completion. @returns its stdout and stderr */
 	run(command: string, machine?: string): string;
 	wait(seconds: number): void;
+	fault(text: string): void;
+	/** Returns the number of trace events so far. */
+	events(): number;
 	/** Returns the notes that Swarmlab itself has shown. */
 	notes(): string[];
 	view: World['view'];
@@ -41,6 +44,8 @@ export function startMachines(
 			return output;
 		},
 		view: world.view,
+		fault: (text) => void world.fault(text),
+		events: () => world.sim.trace.retained.at(-1)?.seq ?? 0,
 		notes: () => world.sim.notes.all(),
 		wait: (seconds) => void world.sim.runUntil(world.sim.now + seconds * 1000)
 	};

@@ -1,6 +1,6 @@
 import { NONE, type ConfChange, type Entry, type Message } from '../../../raft/message.ts';
 import { Raft } from '../../../raft/raft.ts';
-import { LogLost } from '../../../raft/errors.ts';
+import { LogLost, StepPeerNotFound } from '../../../raft/errors.ts';
 import type { Ready } from '../../../raft/ready.ts';
 import { MemoryStorage } from '../../../raft/storage.ts';
 import { invariant } from '../../../sim/invariant.ts';
@@ -95,10 +95,14 @@ export class RaftHost implements Proposer {
 	private readonly where: string;
 	private readonly storage: MemoryStorage;
 	private readonly proposals: RaftProposals;
+	/** The trace event for reading the log from disk. If entries are missing, it's the cause of the panic. */
+	private readonly loadSeq: number;
 	private appliedIndex = 0;
 	private writing = false;
 	private flushing = false;
 	private isStopped = false;
+	/** True from a panic until the daemon is killed, later in the same millisecond. Raft can't be used meanwhile. */
+	private hasPanicked = false;
 	/** True once this leader has applied its whole log, notified the manager and started accepting proposals. */
 	private signalledLeadership = false;
 	private wasLeader = false;
@@ -122,7 +126,7 @@ export class RaftHost implements Proposer {
 		);
 		this.replayUntil = this.storage.disk.hardState.commit;
 		const { snapshot, entries, hardState } = this.storage.disk;
-		sim.trace.emit({
+		this.loadSeq = sim.trace.emit({
 			type: 'raft.load',
 			where: this.where,
 			snapshot: snapshot.index,
@@ -156,7 +160,7 @@ export class RaftHost implements Proposer {
 			where: this.where,
 			scope,
 			raft: this.raft,
-			canPropose: () => this.signalledLeadership,
+			canPropose: () => this.signalledLeadership && !this.hasPanicked,
 			onProposed: () => this.flush()
 		});
 		host.onMessage('raft', scope, (payload, from) => this.receive(payload as Envelope, from));
@@ -280,6 +284,7 @@ export class RaftHost implements Proposer {
 	// ── Time and messages ────────────────────────────────────────────────────────────────────────────────────────────
 
 	private tick(): void {
+		if (this.hasPanicked) return;
 		this.nextTickAt = this.options.sim.now + TICK_MS;
 		for (const raftId of this.peers.checkSendTimeouts()) this.raft.reportUnreachable(raftId);
 		this.raft.tick();
@@ -295,7 +300,7 @@ export class RaftHost implements Proposer {
 
 	/** Handles a Raft message from another manager. */
 	receive({ message, link }: Envelope, from: string): void {
-		if (this.isStopped) return;
+		if (this.isStopped || this.hasPanicked) return;
 		link?.recordDelivery();
 		if (message === 'removed') return this.options.onRemoved();
 		if (this.peers.isRemoved(message.from)) {
@@ -310,12 +315,10 @@ export class RaftHost implements Proposer {
 		try {
 			this.raft.step(message);
 		} catch (error) {
-			if (error instanceof LogLost) return this.options.onPanic(error.message);
-			// Drop messages that Raft rejects, such as responses from unknown peers. Invariant violations are bugs, so
-			// rethrow them.
-			if (!(error instanceof Error) || error.name === 'InvariantError') throw error;
-			this.emitIgnored(message, error.message);
-			return;
+			if (error instanceof StepPeerNotFound) return this.emitIgnored(message, error.message);
+			if (!(error instanceof LogLost)) throw error;
+			this.hasPanicked = true;
+			return this.options.sim.trace.because(this.loadSeq, () => this.options.onPanic(error.message));
 		}
 		this.flush();
 	}
@@ -352,13 +355,14 @@ export class RaftHost implements Proposer {
 
 	/** Processes Raft's Ready batches until none are left or a disk write is pending. */
 	private flush(): void {
-		if (this.flushing || this.writing || this.isStopped) return;
+		if (this.flushing || this.writing || this.isStopped || this.hasPanicked) return;
 		this.flushing = true;
 		while (!this.isStopped && this.raft.hasReady()) {
 			const ready = this.raft.ready();
 			if (this.replayUntil === 0 && (ready.mustSync || ready.snapshot)) {
 				this.writing = true;
 				this.options.scope.after(this.options.rng.between(...DISK_MS), () => {
+					if (this.hasPanicked) return;
 					this.writing = false;
 					this.flushing = true;
 					this.handle(ready);
