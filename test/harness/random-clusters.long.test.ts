@@ -55,6 +55,10 @@ test('random clusters never violate an invariant, and reach their desired state 
 	if (LAST - FIRST >= 299) expect(tally.missing(), 'never tried or never checked').toEqual(uncheckable);
 });
 
+test('a crowded cluster settles even if it has no leader for a minute after its repair', () => {
+	expect(simulation.live(simulation.planOf(758007590)).problems.map(problemText)).toEqual([]);
+});
+
 /** Minimized recordings of bugs that the fuzzer has found. */
 const FOUND = join(import.meta.dirname, '../testdata/clusters');
 

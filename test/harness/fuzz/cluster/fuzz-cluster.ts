@@ -6,6 +6,7 @@ import { FAULT_NAMES } from './faults.ts';
 import { INVARIANTS, problemText, type Problem } from './invariants.ts';
 import { live, type Life } from './live.ts';
 import { deedText, planOf, type Plan } from './plan.ts';
+import { RESTORE_NAMES } from './restores.ts';
 
 const zeros = (names: readonly string[]): Map<string, number> => new Map(names.map((name) => [name, 0]));
 
@@ -14,7 +15,7 @@ export class Tally {
 	seeds = 0;
 	failures = 0;
 	commits = 0;
-	readonly commands = zeros(COMMAND_NAMES);
+	readonly commands = zeros([...COMMAND_NAMES, ...RESTORE_NAMES]);
 	readonly faults = zeros(FAULT_NAMES);
 	readonly checks = zeros(INVARIANTS);
 

@@ -34,7 +34,7 @@ export interface Life {
  * Runs a plan on a cluster, repairs the cluster and lets it settle. Invariants are checked throughout.
  * @param onFormed called after the cluster has formed, before the plan's first step
  */
-export function live({ seed, managers, workers, deeds }: Plan, onFormed = (): void => {}): Life {
+export function live({ seed, managers, workers, deeds, oversized = [] }: Plan, onFormed = (): void => {}): Life {
 	const cluster = { machines: numberedMachines(managers, workers), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({
 		version: RECORDING_VERSION,
@@ -53,6 +53,7 @@ export function live({ seed, managers, workers, deeds }: Plan, onFormed = (): vo
 			world.sim.runUntil(world.sim.now + deed.waitMs);
 		}
 		world.fault('repair');
+		remove(oversized, world);
 		settle(world, look);
 	});
 	const { problems, checks } = findings;
@@ -63,6 +64,22 @@ export function live({ seed, managers, workers, deeds }: Plan, onFormed = (): vo
 function withSecrets(command: string, { view }: World): string {
 	const { workerToken = 'none', unlockKey = 'none' } = view.bestStore()?.swarm ?? {};
 	return command.replace(WORKER_TOKEN, workerToken).replace(UNLOCK_KEY, unlockKey);
+}
+
+/**
+ * Removes services, and tries again while that fails. After a long partition, TCP can take two minutes to retransmit, and
+ * a manager with an old log can spoil every election until then.
+ */
+function remove(services: readonly string[], world: World): void {
+	const { sim, view } = world;
+	const deadline = sim.now + SETTLE_MS;
+	while (sim.now < deadline) {
+		const left = [...(view.bestStore()?.services.values() ?? [])].filter(({ name }) => services.includes(name));
+		if (left.length === 0) return;
+		const leader = view.leader()?.machine;
+		if (leader) for (const { name } of left) world.run(leader, `docker service rm ${name}`, () => {});
+		sim.runUntil(sim.now + FINE_LOOK_MS);
+	}
 }
 
 /** Advances time until the cluster has been healthy for FINE_MS. */

@@ -2,6 +2,7 @@ import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { randomCommand } from './commands.ts';
 import { randomFault } from './faults.ts';
+import { restoringDeeds } from './restores.ts';
 
 /** One step of a plan: a command or fault, and how long to wait after it. */
 export type Deed = { name: string; waitMs: number } & ({ machine: string; command: string } | { fault: string });
@@ -12,6 +13,8 @@ export interface Plan {
 	managers: number;
 	workers: number;
 	deeds: readonly Deed[];
+	/** Services that may never fit. They're removed after the last repair, as soon as there's a leader. */
+	oversized?: readonly string[];
 }
 
 const MANAGERS = [1, 3, 3, 3, 3, 3, 5] as const;
@@ -22,6 +25,9 @@ const HURRIED_MS = 300;
 
 /** Seeds that are multiples of this number run out of addresses. */
 const CROWDED_EVERY = 10;
+const CROWDED_SERVICES = ['web', 'app'];
+/** Other seeds that are multiples of this number restore old backups. */
+const RESTORED_EVERY = 9;
 
 /** Generates a random cluster size and steps. The same seed always gives the same plan. */
 export function planOf(seed: number): Plan {
@@ -29,8 +35,10 @@ export function planOf(seed: number): Plan {
 	const managers = MANAGERS[rng.int(MANAGERS.length)]!;
 	const workers = rng.int(3);
 	const names = numberedMachines(managers, workers).map(({ name }) => name);
-	if (seed % CROWDED_EVERY === 0) return { seed, managers, workers, deeds: crowdedDeeds(names, rng) };
+	if (seed % CROWDED_EVERY === 0)
+		return { seed, managers, workers, deeds: crowdedDeeds(names, rng), oversized: CROWDED_SERVICES };
 	const deeds: Deed[] = [firstService(names, rng)];
+	if (seed % RESTORED_EVERY === 0) return { seed, managers, workers, deeds: [...deeds, ...restoringDeeds(names, rng)] };
 	let isLossy = false;
 	while (deeds.length < DEEDS) {
 		const waitMs = rng.int(rng.int(3) === 0 ? HURRIED_MS : LONGEST_WAIT_MS);
@@ -62,8 +70,7 @@ function crowdedDeeds(names: readonly string[], rng: Rng): Deed[] {
 		waitMs
 	});
 	const modes = ['--endpoint-mode vip', '--endpoint-mode dnsrr', '-p 80'];
-	const services = ['web', 'app'];
-	const deeds = services.flatMap((service, n) => [
+	const deeds = CROWDED_SERVICES.flatMap((service, n) => [
 		run('network create', `-d overlay --attachable --subnet 10.9.${n}.0/29 net${n}`),
 		run(
 			'service create',
@@ -72,7 +79,7 @@ function crowdedDeeds(names: readonly string[], rng: Rng): Deed[] {
 	]);
 	while (deeds.length < DEEDS) {
 		const n = rng.int(2);
-		const service = services[n]!;
+		const service = CROWDED_SERVICES[n]!;
 		const choices = [
 			run('service scale', `-d ${service}=${rng.int(8)}`),
 			run('service update', `-d --network-add net${1 - n} ${service}`),
@@ -86,12 +93,7 @@ function crowdedDeeds(names: readonly string[], rng: Rng): Deed[] {
 	}
 	// A new leader has to find out which addresses are in use.
 	for (const name of ['kill', 'start']) deeds.push({ name, fault: `${name} ${names[0]!}`, waitMs: 5000 });
-	// The services may never fit, so they're removed before the cluster has to settle.
-	return [
-		...deeds,
-		{ name: 'repair', fault: 'repair', waitMs: 60_000 },
-		...services.map((service) => run('service rm', service))
-	];
+	return [...deeds, { name: 'repair', fault: 'repair', waitMs: 60_000 }];
 }
 
 export const deedText = (deed: Deed): string =>

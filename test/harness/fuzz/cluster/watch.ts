@@ -13,8 +13,10 @@ import { reasonsAreTrue } from './reasons.ts';
 import type { CreateRule } from './rule.ts';
 import { settles, slotsRunOnce } from './settled.ts';
 import { nothingIsSharedTwice, oneTaskPerSlot, statesGoForward } from './task-rules.ts';
+import { RESTORE } from './restores.ts';
 
-const RULES: readonly CreateRule[] = [
+/** The rules that assume that no manager's disk goes back in time. They end with the first restore. */
+const RAFT_RULES: readonly CreateRule[] = [
 	logsAgree,
 	electionsAreFair,
 	promisesAreOnDisk,
@@ -25,8 +27,7 @@ const RULES: readonly CreateRule[] = [
 	placementIsRight,
 	slotsRunOnce,
 	settles,
-	writesAreDurable,
-	reasonsAreTrue
+	writesAreDurable
 ];
 
 export interface Watched {
@@ -43,10 +44,14 @@ export function watched(world: World, happen: (look: (calmMs: number) => void) =
 	const { sim } = world;
 	const findings = new Findings(sim);
 	const agreed = new AgreedStore(world);
-	const rules = RULES.map((create) => create({ world, agreed, findings }));
+	const reasons = reasonsAreTrue({ world, agreed, findings });
+	let rules = [...RAFT_RULES.map((create) => create({ world, agreed, findings })), reasons];
+	let isRestored = false;
 	const see = (event: TracedEvent): void => {
 		if (isNoise(event)) return;
-		agreed.see(event);
+		isRestored ||= event.type === 'command' && event.line === RESTORE;
+		if (isRestored) rules = [reasons];
+		else agreed.see(event);
 		for (const rule of rules) rule.see?.(event);
 	};
 	for (const event of sim.trace.retained) see(event);
