@@ -117,6 +117,11 @@ export default tseslint.config(
 					selector: 'NewExpression[callee.name="Date"][arguments.length=0]',
 					message: 'Take the time from the sim: new Date(sim.wallMs).'
 				},
+				{
+					selector: 'CatchClause[param=null]',
+					message:
+						'This would hide bugs. Check the class of the error, or use rethrowBug, unlessFileError or parseJson.'
+				},
 				{ selector: ':function[async=true]', message: 'The core has processes (generators), no promises.' },
 				{ selector: 'AwaitExpression', message: 'The core has processes (generators), no promises.' },
 				{

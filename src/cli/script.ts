@@ -107,7 +107,8 @@ function clusterStep(shape: () => ClusterShape): Parsed {
 	try {
 		return { type: 'cluster', shape: shape() };
 	} catch (error) {
-		return { type: 'problem', text: (error as UsageError).message, isCluster: true };
+		if (!(error instanceof UsageError)) throw error;
+		return { type: 'problem', text: error.message, isCluster: true };
 	}
 }
 

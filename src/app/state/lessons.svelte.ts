@@ -96,10 +96,10 @@ export class Lessons {
 	confirmAutoplay(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined {
 		const { app } = this;
 		if (isEmbedded || steps.length === 0 || app.course.seedOf(lesson.id) === undefined) return undefined;
-		return app.views.classwork
-			.request()
-			.then((module) => module.mayPlay(app, lesson, steps))
-			.catch(() => false);
+		return app.views.classwork.request().then(
+			(module) => module.mayPlay(app, lesson, steps),
+			() => false
+		);
 	}
 
 	/**
@@ -109,10 +109,10 @@ export class Lessons {
 	async maySee(lesson: string, step: string): Promise<boolean> {
 		const { app } = this;
 		if (app.course.seedOf(lesson) === undefined || app.lessonNav.isPractice) return true;
-		return app.views.classwork
-			.request()
-			.then((module) => module.maySee(app, lesson, step))
-			.catch(() => false);
+		return app.views.classwork.request().then(
+			(module) => module.maySee(app, lesson, step),
+			() => false
+		);
 	}
 
 	/** Returns true if Watch may play a step. It mustn't give away a challenge, an incident or an assignment. */

@@ -22,9 +22,10 @@ const EXAMPLES = new Lazy(() => import('./open-error.ts'));
 export async function sessionFrom(link: string, app: AppState): Promise<(() => Promise<void>) | undefined> {
 	if (link.startsWith(EXAMPLE_LINK))
 		// Ignore load failures here, because the lazy loader shows its own notice.
-		return EXAMPLES.request()
-			.then((part) => part.exampleSession(link.slice(EXAMPLE_LINK.length), app))
-			.catch(() => undefined);
+		return EXAMPLES.request().then(
+			(part) => part.exampleSession(link.slice(EXAMPLE_LINK.length), app),
+			() => undefined
+		);
 	let lesson: Lesson | undefined;
 	/** True if loading the lesson failed or was declined, in which case no further notice is needed. */
 	let isReported = false;

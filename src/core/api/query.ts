@@ -3,6 +3,7 @@ import { jsonSyntaxError } from '../formats/json-syntax.ts';
 import { compareBytes } from './compact.ts';
 import { ApiError } from './error.ts';
 import type { Filters } from './wire/filters.ts';
+import { percentDecode } from '../formats/lenient.ts';
 
 /** A parsed URL query string. */
 export class Query {
@@ -130,9 +131,5 @@ function kindOf(value: unknown): string {
 }
 
 function decode(text: string): string {
-	try {
-		return decodeURIComponent(text.replaceAll('+', ' '));
-	} catch {
-		return text;
-	}
+	return percentDecode(text.replaceAll('+', ' ')) ?? text;
 }

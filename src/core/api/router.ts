@@ -21,6 +21,7 @@ import { systemRoutes } from './routes/system.ts';
 import { taskRoutes } from './routes/tasks.ts';
 import { isOlder } from '../era/api-version.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from './wire/http.ts';
+import { percentDecode } from '../formats/lenient.ts';
 
 export interface ApiOptions {
 	readonly backend: Backend;
@@ -266,9 +267,5 @@ function findRoute(routes: readonly CompiledRoute[], method: string, path: strin
 }
 
 function decodePart(text: string): string {
-	try {
-		return decodeURIComponent(text);
-	} catch {
-		return text;
-	}
+	return percentDecode(text) ?? text;
 }

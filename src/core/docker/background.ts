@@ -1,4 +1,5 @@
 import { Deferred, self, Signal, type Proc, type Process } from '../sim/process.ts';
+import { rethrowBug } from '../sim/invariant.ts';
 
 /** Work that runs concurrently with a command, such as waiting for a container to exit or copying stdin. */
 export interface BackgroundTask<T> {
@@ -16,6 +17,7 @@ export function* inBackground<T>(name: string, work: Process<T>): Process<Backgr
 			outcome.resolve(yield* work);
 		} catch (error) {
 			if (error instanceof Signal) throw error;
+			rethrowBug(error);
 			outcome.reject(error);
 		}
 		return 0;

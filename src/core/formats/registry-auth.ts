@@ -1,4 +1,5 @@
 import { fromBase64 } from './base64.ts';
+import { parseJson } from './lenient.ts';
 
 /** Login credentials for a registry. */
 export interface Credentials {
@@ -19,13 +20,9 @@ export function loginFor(header: string, domain: string): Credentials | undefine
 }
 
 function decoded(header: string): unknown {
-	try {
-		return JSON.parse(fromBase64(header.replaceAll('-', '+').replaceAll('_', '/'))) as unknown;
-	} catch {
-		// Like Docker, treat a malformed header as anonymous. Source: moby v20.10.24 and v28.2.2
-		// api/server/router/image/image_routes.go.
-		return undefined;
-	}
+	// Like Docker, treat a malformed header as anonymous. Source: moby v20.10.24 and v28.2.2
+	// api/server/router/image/image_routes.go.
+	return parseJson(fromBase64(header.replaceAll('-', '+').replaceAll('_', '/')));
 }
 
 function named(found: unknown): Credentials | undefined {

@@ -10,3 +10,13 @@ export function invariant(condition: unknown, message: string, ...values: readon
 	if (condition) return;
 	throw new InvariantError(values.length ? `${message}: ${values.map((n) => JSON.stringify(n)).join(', ')}` : message);
 }
+
+/**
+ * Throws `error` again if it can only come from a bug. Call it first in a `catch` that handles errors of many classes, or
+ * that stores them for somebody who may never ask.
+ */
+export function rethrowBug(error: unknown): void {
+	// Raft has an InvariantError of its own, because it imports nothing.
+	const isInvariant = error instanceof Error && error.name === 'InvariantError';
+	if (isInvariant || error instanceof TypeError || error instanceof ReferenceError) throw error;
+}

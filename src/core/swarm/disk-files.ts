@@ -2,6 +2,7 @@ import { base64, fromBase64 } from '../formats/base64.ts';
 import { FileError, type Files } from '../sim/fs/files.ts';
 import type { FileInode } from '../sim/fs/filesystem.ts';
 import { createSwarmDisk, type SwarmDisk } from './disk.ts';
+import { rethrowBug } from '../sim/invariant.ts';
 
 const ROOT = '/var/lib/docker/swarm';
 
@@ -143,7 +144,8 @@ export class DiskFiles {
 			this.live.delete(path);
 			try {
 				stateFile.restore?.(this.disk, found?.content ?? '');
-			} catch {
+			} catch (error) {
+				rethrowBug(error);
 				// Treat a corrupt file as missing. A corrupt Raft log also prevents the manager from starting.
 				stateFile.restore?.(this.disk, '');
 				if (path.endsWith('.wal')) this.disk.isLogDamaged = true;

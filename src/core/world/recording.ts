@@ -11,6 +11,7 @@ import {
 } from './cluster-shape.ts';
 import type { Outcome } from './outcome.ts';
 import { BRANCHED_VERSION, FILES_VERSION, POST_VERSION, RECORDING_VERSION, versionOf } from './recording-version.ts';
+import { parseJson } from '../formats/lenient.ts';
 
 export * from './recording-version.ts';
 
@@ -98,12 +99,8 @@ export class RecordingError extends Error {
  * @throws RecordingError
  */
 export function readRecording(text: string): Recording {
-	let value: unknown;
-	try {
-		value = JSON.parse(text);
-	} catch {
-		throw new RecordingError('not json', text.trim().slice(0, 40));
-	}
+	const value = parseJson(text);
+	if (value === undefined) throw new RecordingError('not json', text.trim().slice(0, 40));
 	const record = object(value, 'file');
 	if (!('version' in record) || !('inputs' in record)) throw new RecordingError('not a recording', 'version, inputs');
 	if (

@@ -27,7 +27,10 @@
 
 	function attempt(action: () => Promise<void>): void {
 		notice = undefined;
-		action().catch(() => (notice = { text: words.didntWork }));
+		action().catch((error: unknown) => {
+			console.error(error);
+			notice = { text: words.didntWork };
+		});
 	}
 
 	async function openSandbox(): Promise<void> {

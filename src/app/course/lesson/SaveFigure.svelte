@@ -20,7 +20,10 @@
 	function save(format: PictureFormat): void {
 		hasFailed = false;
 		SHARING.loaded!.savePicture(picture!, { name: 'figure', title: caption, notes: [caption, ...notes] }, format).catch(
-			() => (hasFailed = true)
+			(error: unknown) => {
+				console.error(error);
+				hasFailed = true;
+			}
 		);
 	}
 </script>

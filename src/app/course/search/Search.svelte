@@ -101,7 +101,8 @@
 			const now = loaded.get(language) ?? new Search(index, optional, entriesOf(sheet, words));
 			loaded.set(language, now);
 			finder = now;
-		} catch {
+		} catch (error) {
+			console.error(error);
 			failed = true;
 		}
 	}

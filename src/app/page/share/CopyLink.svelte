@@ -48,7 +48,8 @@
 			if (text !== note) return;
 			at = pastView?.t ?? recording.end;
 			({ link, leftOut } = fitting);
-		} catch {
+		} catch (error) {
+			console.error(error);
 			hasFailed = true;
 		}
 	}

@@ -39,7 +39,8 @@
 		said = working;
 		try {
 			said = saved(await make());
-		} catch {
+		} catch (error) {
+			console.error(error);
 			said = failed;
 		}
 		isWorking = false;

@@ -10,6 +10,7 @@ import { isChunked, MessageReader } from '../../formats/http/message.ts';
 import type { TcpAddress } from './address.ts';
 import { FrameReader } from './frame.ts';
 import { headerOf, headText } from './message.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 export interface DialOptions {
 	net: Net;
@@ -164,11 +165,8 @@ function* readResponse(
 	const { text } = yield* reader.body(head.headers, 'response');
 	if (text === '') return { status, headers };
 	if (!headerOf(headers, 'content-type')?.includes('json')) return { status, headers, body: text };
-	try {
-		return { status, headers, body: JSON.parse(text) as unknown };
-	} catch {
-		return { status, headers, body: text };
-	}
+	const body = parseJson(text);
+	return { status, headers, body: body === undefined ? text : body };
 }
 
 function dialError(error: NetError, { host, port }: TcpAddress, nameServer: string | undefined): ApiResponse {

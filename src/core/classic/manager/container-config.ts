@@ -2,6 +2,7 @@ import { SwarmError } from '../error.ts';
 import type { Dialect } from '../dialect.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import { NO_REQUIREMENTS, type HostPort, type Requirements } from '../scheduler/node.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 export const SWARM_ID_LABEL = 'com.docker.swarm.id';
 const LABEL = {
@@ -40,12 +41,8 @@ function kindOf(entry: string): Kind | undefined {
 }
 
 function listOf(labels: Readonly<Record<string, string>>, kind: Kind): string[] {
-	try {
-		const value: unknown = JSON.parse(labels[LABEL[kind]] ?? '[]');
-		return Array.isArray(value) ? value.map(String) : [];
-	} catch {
-		return [];
-	}
+	const value = parseJson(labels[LABEL[kind]] ?? '[]');
+	return Array.isArray(value) ? value.map(String) : [];
 }
 
 export function expressionsIn(

@@ -18,6 +18,8 @@ import {
 	traceForward
 } from './proxy.ts';
 import { isTrue } from './query.ts';
+import { parseJson } from '../../formats/lenient.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 /** API routes for containers. Source: api/api.go (rc1), api/primary.go and api/handlers.go (1.2.5). */
 export const CONTAINER_ROUTES: readonly Route[] = [
@@ -56,6 +58,7 @@ function* create(call: RequestContext): Process<ApiResponse> {
 	try {
 		config = JSON.parse(bodyText(request)) as ContainerCreateRequest;
 	} catch (error) {
+		rethrowBug(error);
 		throw new SwarmError((error as Error).message, 400);
 	}
 	const container = yield* cluster.creator.create(config, query.get('name') ?? '', n);
@@ -140,12 +143,8 @@ function* commit(call: RequestContext): Process<ApiResponse> {
 /** Builds an image on a single engine, which can be selected with `--build-arg constraint:…`. */
 function* build(call: RequestContext): Process<ApiResponse> {
 	const { cluster, query, request } = call;
-	let args: Record<string, string> = {};
-	try {
-		args = JSON.parse(query.get('buildargs') ?? '{}') as Record<string, string>;
-	} catch {
-		// Like the real Swarm, ignore malformed build arguments.
-	}
+	// Like the real Swarm, ignore malformed build arguments.
+	const args = (parseJson(query.get('buildargs') ?? '{}') ?? {}) as Record<string, string>;
 	const env = Object.entries(args).map(([key, value]) => `${key}=${value}`);
 	const { labels } = moveExpressionsToLabels(env, {});
 	const constraints = JSON.parse(labels['com.docker.swarm.constraints'] ?? '[]') as string[];

@@ -1,4 +1,5 @@
 import type { ApiRequest, ApiResponse } from '../../api/wire/http.ts';
+import { percentDecode } from '../../formats/lenient.ts';
 
 /** Splits a request's target into its decoded path and query parameters. */
 export function parseTarget(request: ApiRequest): { path: string; query: ReadonlyMap<string, string> } {
@@ -18,11 +19,7 @@ export function formFields(text: string): Map<string, string> {
 }
 
 function decode(text: string): string {
-	try {
-		return decodeURIComponent(text);
-	} catch {
-		return text;
-	}
+	return percentDecode(text) ?? text;
 }
 
 export function jsonResponse(status: number, body: unknown, headers: Record<string, string> = {}): ApiResponse {

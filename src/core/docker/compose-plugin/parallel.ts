@@ -2,6 +2,7 @@ import { LimitError, LIMITS } from '../../sim/limits/limits.ts';
 import { Deferred, park, WaitQueue, type Process } from '../../sim/process.ts';
 import { inBackground, type BackgroundTask } from '../background.ts';
 import { dependenciesOf, dependentsOf, type Project } from './project/project.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 /** A group of concurrent jobs. The owner must call `stop` when it's done with the group. */
 export class Jobs {
@@ -22,6 +23,7 @@ export class Jobs {
 			try {
 				yield* work;
 			} catch (error) {
+				rethrowBug(error);
 				jobs.failure ??= { error };
 			}
 			end();

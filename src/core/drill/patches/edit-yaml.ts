@@ -2,6 +2,7 @@
 // positions, and the new text is spliced in, because printing the whole document would reformat it.
 import { isAlias, isMap, isScalar, isSeq, parseDocument, stringify, visit } from 'yaml';
 import type { Document, ParsedNode, Scalar, YAMLMap, YAMLSeq } from 'yaml';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 export type Value = string | number | boolean | null | Value[] | { [key: string]: Value };
 
@@ -45,8 +46,9 @@ export function contentOf(text: string): Value | undefined {
 	if (block) block.value = String(block.value).replace(/\n$/, '');
 	try {
 		return document.errors.length > 0 ? undefined : (document.toJS(ANY_ALIASES) as Value);
-	} catch {
-		// `toJS` throws if an alias is undefined, or if `<<` refers to something other than a mapping.
+	} catch (error) {
+		// `toJS` throws a ReferenceError if an alias is undefined, and an Error if `<<` doesn't refer to a mapping.
+		if (!(error instanceof ReferenceError)) rethrowBug(error);
 		return undefined;
 	}
 }

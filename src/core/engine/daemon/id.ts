@@ -1,6 +1,7 @@
 import type { Era } from '../../era/era.ts';
 import type { Files } from '../../sim/fs/files.ts';
 import type { Rng } from '../../sim/rng.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 const ID_FILE = '/var/lib/docker/engine-id';
 const KEY_FILE = '/etc/docker/key.json';
@@ -24,12 +25,8 @@ export function daemonId(files: Files, era: Era, rng: Rng): string {
 }
 
 function keyIdIn(text: string): string {
-	try {
-		const { kid } = JSON.parse(text) as { kid?: unknown };
-		return typeof kid === 'string' ? kid : '';
-	} catch {
-		return '';
-	}
+	const { kid } = (parseJson(text) ?? {}) as { kid?: unknown };
+	return typeof kid === 'string' ? kid : '';
 }
 
 /** Generates a fake key.json in libtrust's elliptic-curve format. */

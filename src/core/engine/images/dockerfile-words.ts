@@ -1,5 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import { nest } from '../../sim/limits/limits.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 /** Maximum number of characters that expansion may add to a value. Matches Linux's MAX_ARG_STRLEN. */
 const GROWTH_MAX = 128 * 1024;
@@ -25,12 +26,7 @@ export function splitWords(text: string): string[] {
 /** Parses a JSON array of strings, or returns undefined if the text isn't one. */
 export function jsonList(text: string): readonly string[] | undefined {
 	if (!text.startsWith('[')) return undefined;
-	let parsed: unknown;
-	try {
-		parsed = JSON.parse(text) as unknown;
-	} catch {
-		return undefined;
-	}
+	const parsed = parseJson(text);
 	if (!Array.isArray(parsed)) return undefined;
 	const items: readonly unknown[] = parsed;
 	return items.every((item) => typeof item === 'string') ? items : undefined;

@@ -10,6 +10,7 @@ import { readImage, untar } from './make-image.ts';
 import { progressBar } from './download.ts';
 import type { Images } from './images.ts';
 import { familiarReference, parseReference } from './reference.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 /** The fields of an image config that `docker load` validates. */
 interface Config {
@@ -111,12 +112,8 @@ function progress(diffId: string, total: number, onProgress: (message: JsonMessa
 const GO_KINDS: Readonly<Record<string, string>> = { string: 'string', number: 'number', boolean: 'bool' };
 
 function parsed<T>(text: string, type: string, kind: 'array' | 'object'): T {
-	let value: unknown;
-	try {
-		value = JSON.parse(text);
-	} catch {
-		throw new ApiError('system', jsonSyntaxError(text) ?? 'unexpected end of JSON input');
-	}
+	const value = parseJson(text);
+	if (value === undefined) throw new ApiError('system', jsonSyntaxError(text) ?? 'unexpected end of JSON input');
 	if (value === null) return value as T;
 	const actual = Array.isArray(value) ? 'array' : typeof value;
 	if (actual === kind) return value as T;

@@ -3,6 +3,7 @@ import { architectureOf, goArchitecture, isKnownArchitecture, isKnownSystem } fr
 import type { Era } from '../../era/era.ts';
 import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import type { ImageSource, Platform } from './source.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 /**
  * Parses a platform such as 'linux/arm64/v8'. Source: containerd/platforms, Parse.
@@ -32,10 +33,8 @@ export function parsePlatform(text: string, hostPlatform: Platform): Platform {
  */
 export function readPlatform(json: string): Platform | undefined {
 	if (json === '') return undefined;
-	let given: Partial<Platform>;
-	try {
-		given = JSON.parse(json) as Partial<Platform>;
-	} catch {
+	const given = parseJson(json) as Partial<Platform> | undefined;
+	if (given === undefined) {
 		throw new ApiError(
 			'invalid',
 			`failed to parse platform: ${jsonSyntaxError(json) ?? 'unexpected end of JSON input'}`

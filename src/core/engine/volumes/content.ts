@@ -1,6 +1,7 @@
 import type { Files } from '../../sim/fs/files.ts';
 import type { FileInode, Inode } from '../../sim/fs/filesystem.ts';
 import type { VolumeContent } from '../../trace-events.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 /** Marker files that identify a database directory before it contains any data. */
 const MARKER_FILES = new Map<string, VolumeContent['unit']>([
@@ -89,12 +90,8 @@ function databaseIn(file: FileInode): VolumeContent | undefined {
  */
 function readDatabase(text: string): VolumeContent | undefined {
 	const [header = ''] = REDIS_HEADER.exec(text) ?? [];
-	let data: unknown;
-	try {
-		data = JSON.parse(text.slice(header.length));
-	} catch {
-		return undefined;
-	}
+	const data = parseJson(text.slice(header.length));
+	if (data === undefined) return undefined;
 	if (header !== '') return { unit: 'keys', count: entriesOf(data).flatMap(([, keys]) => entriesOf(keys)).length };
 	const databases = fieldOf(data, 'databases');
 	if (databases === undefined) return undefined;

@@ -1,4 +1,5 @@
 import { Deferred, self, type Process } from '../../sim/process.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 /** Runs a process with a timeout. If the timeout expires, kills the process and returns undefined. */
 export function* withTimeout<Result>(timeoutMs: number, process: Process<Result>): Process<Result | undefined> {
@@ -7,6 +8,7 @@ export function* withTimeout<Result>(timeoutMs: number, process: Process<Result>
 		try {
 			done.resolve(yield* process);
 		} catch (error) {
+			rethrowBug(error);
 			done.reject(error);
 		}
 		return 0;

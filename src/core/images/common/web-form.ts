@@ -1,4 +1,5 @@
 import type { HttpRequest } from '../../formats/http/server.ts';
+import { percentDecode } from '../../formats/lenient.ts';
 
 /** Parses a query string or a URL-encoded form body. */
 export function parseForm(text: string): Map<string, string> {
@@ -22,13 +23,7 @@ function pairsOf(texts: readonly string[]): Map<string, string> {
 
 /** Decodes percent-encoding, leaving invalid sequences unchanged. */
 function urlDecode(text: string): string {
-	return text.replace(/(%[0-9a-f]{2})+/gi, (bytes) => {
-		try {
-			return decodeURIComponent(bytes);
-		} catch {
-			return bytes;
-		}
-	});
+	return text.replace(/(%[0-9a-f]{2})+/gi, (bytes) => percentDecode(bytes) ?? bytes);
 }
 
 /** Like encodeURIComponent, but replaces lone surrogates instead of throwing. */

@@ -1,7 +1,8 @@
 import { isOlder } from '../../era/api-version.ts';
-import type { Files } from '../../sim/fs/files.ts';
+import { unlessFileError, type Files } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Keys } from './commands.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 /**
  * Each RDB format number with the first Redis version that writes it, newest first. Valkey 8 uses the same format as
@@ -47,13 +48,9 @@ export class Snapshot {
 	load(): Keys | number | undefined {
 		const path = this.isAppendOnly ? this.aofPath : this.path;
 		if (!this.files.exists(path)) return undefined;
-		try {
-			const text = this.files.read(path);
-			const format = Number(/^REDIS(\d*)/.exec(text)?.[1]);
-			return format > this.format ? format : (JSON.parse(text.replace(/^REDIS\d*\n/, '')) as Keys);
-		} catch {
-			return undefined;
-		}
+		const text = unlessFileError(() => this.files.read(path)) ?? '';
+		const format = Number(/^REDIS(\d*)/.exec(text)?.[1]);
+		return format > this.format ? format : (parseJson(text.replace(/^REDIS\d*\n/, '')) as Keys | undefined);
 	}
 
 	save(keys: Keys): void {

@@ -5,6 +5,7 @@ import { quoted } from '../common/sql/tokens.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { withTimeout } from '../common/timeout.ts';
 import { MB, QUEUE, REDIS, RedisConnection, RETRY_MS, STARTUP_MS, waitForDatabase } from './connections.ts';
+import { parseJson } from '../../formats/lenient.ts';
 
 const MEMORY_MB = 30;
 /** The worker's delay between processing two votes. */
@@ -102,12 +103,8 @@ function* storeVote(sys: ContainerSys, database: PostgresConnection, entry: stri
 }
 
 function readVote(entry: string): { voter: string; vote: string } {
-	try {
-		const { voter_id: voter, vote } = JSON.parse(entry) as Record<string, unknown>;
-		if (typeof voter === 'string' && typeof vote === 'string') return { voter, vote };
-	} catch {
-		// Invalid JSON is reported by the error below.
-	}
+	const { voter_id: voter, vote } = (parseJson(entry) ?? {}) as Record<string, unknown>;
+	if (typeof voter === 'string' && typeof vote === 'string') return { voter, vote };
 	throw new Crash(`swarmlab: the worker can't read the entry ${entry}. The real one ends here too, with an exception.`);
 }
 

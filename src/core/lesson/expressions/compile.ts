@@ -3,6 +3,7 @@ import { registerFunctions, setScope, type ExpressionScope } from './functions.t
 import { ExpressionLimitError, expressionLimitIn, addLimitGuards, registerGuards, withinLimits } from './limits.ts';
 import { compilePattern, patternProblem } from './regex.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 /**
  * A compiled CEL expression. Returns undefined if evaluation fails, for example because a key doesn't exist.
@@ -85,6 +86,7 @@ export function compileExpression(expression: string, names: readonly string[] =
 		for (const pattern of patternsIn(written.ast)) compilePattern(pattern);
 		parsed = withNames(guardedEnvironment, names).parse(addLimitGuards(expression));
 	} catch (error) {
+		rethrowBug(error);
 		if (firstLine(error).includes('maxDepth'))
 			throw new ExpressionLimitError(
 				`this expression is nested too deeply. ${describeLimit('expressionNesting', 'levels')}`

@@ -4,6 +4,7 @@ import { ExpressionLimitError, STRING_LITERAL } from './limits.ts';
 import { unknownField } from './fields.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import { isMap } from '../yaml/read-yaml.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 export type Definitions = ReadonlyMap<string, { parameters: readonly string[]; expression: string }>;
 
@@ -30,6 +31,7 @@ export function readDefinitions(yaml: unknown, report: (key: string, problem: st
 				if (problem) report(key, problem);
 				definitions.set(name, { parameters, expression });
 			} catch (error) {
+				rethrowBug(error);
 				report(key, `there's a mistake in \`${key}\`: ${(error as Error).message}`);
 				definitions.set(name, { parameters, expression: 'time' });
 			}

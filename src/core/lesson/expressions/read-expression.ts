@@ -3,6 +3,7 @@ import { compileExpression, EXPRESSION_VARIABLES } from './compile.ts';
 import { ExpressionLimitError, STRING_LITERAL } from './limits.ts';
 import { expandDefinitions, type Definitions } from './definitions.ts';
 import { unknownField } from './fields.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 type Fail = (problem: string) => never;
 
@@ -41,6 +42,7 @@ export function checkedExpression(
 		expression = expandDefinitions(source, definitions);
 		compileExpression(expression, names);
 	} catch (error) {
+		rethrowBug(error);
 		if (error instanceof ExpressionLimitError) return fail(error.message);
 		return fail(
 			`there's a mistake in the expression \`${source}\`: ${withAdvice((error as Error).message, source, names)}`

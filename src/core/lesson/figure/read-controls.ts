@@ -6,6 +6,7 @@ import type { YamlBlock } from '../yaml/yaml-block.ts';
 import type { Control, Position } from './figure.ts';
 import { FIGURE_NAMES } from './outcome.ts';
 import { valueControls } from './settings.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 const KEYS = {
 	switch: ['label', 'switch', 'labels', 'start'],
@@ -37,7 +38,8 @@ function isFree(name: string): boolean {
 	try {
 		compileExpression(name, [name]);
 		return !RESERVED_NAMES.includes(name);
-	} catch {
+	} catch (error) {
+		rethrowBug(error);
 		return false;
 	}
 }

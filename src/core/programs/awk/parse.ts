@@ -2,6 +2,7 @@ import { nest } from '../../sim/limits/limits.ts';
 import { Failure } from '../common/options.ts';
 import { BUILTINS, tokenize, type Token } from './tokens.ts';
 import type { AwkFunction, AwkProgram, Expression, Name, LValue, Rule, Statement } from './tree.ts';
+import { rethrowBug } from '../../sim/invariant.ts';
 
 /**
  * Parses an awk program like mawk 1.3.4.
@@ -76,6 +77,7 @@ class Parser {
 		try {
 			return this.fail();
 		} catch (error) {
+			rethrowBug(error);
 			return (error as Failure).message;
 		}
 	}

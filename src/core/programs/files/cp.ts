@@ -1,4 +1,4 @@
-import { FileError, type Files, type Stat } from '../../sim/fs/files.ts';
+import { FileError, unlessFileError, type Files, type Stat } from '../../sim/fs/files.ts';
 import { parentPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -69,11 +69,7 @@ function* eachTarget(
 }
 
 function isDirectoryAt(sys: Sys, path: string): boolean {
-	try {
-		return sys.machine.files.isDirectory(absolute(sys, path));
-	} catch {
-		return false;
-	}
+	return unlessFileError(() => sys.machine.files.isDirectory(absolute(sys, path))) ?? false;
 }
 
 /** The long options that both `cp` and `mv` have. */

@@ -1,5 +1,5 @@
 import { escapeRegExp } from '../../formats/regex/escape.ts';
-import { FileError } from '../../sim/fs/files.ts';
+import { FileError, unlessFileError } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { regexIfValid, type Regex } from '../../formats/regex/regex.ts';
@@ -122,16 +122,14 @@ function compile(patterns: readonly string[], options: Options, preset: string):
 
 function filesUnder(sys: Sys, path: string, followsLinks: boolean): string[] {
 	const { files } = sys.machine;
-	try {
-		if (!files.isDirectory(joinPath(sys.cwd, path))) return [path];
-		return files
-			.list(joinPath(sys.cwd, path))
-			.map((child) => `${path.replace(/(?<=.)\/$/, '')}/${child}`)
-			.filter((child) => followsLinks || !isSymlink(files, joinPath(sys.cwd, child)))
-			.flatMap((child) => filesUnder(sys, child, followsLinks));
-	} catch {
-		return [path];
-	}
+	const names = unlessFileError(() =>
+		files.isDirectory(joinPath(sys.cwd, path)) ? files.list(joinPath(sys.cwd, path)) : undefined
+	);
+	if (!names) return [path];
+	return names
+		.map((child) => `${path.replace(/(?<=.)\/$/, '')}/${child}`)
+		.filter((child) => followsLinks || !unlessFileError(() => isSymlink(files, joinPath(sys.cwd, child))))
+		.flatMap((child) => filesUnder(sys, child, followsLinks));
 }
 
 class Search {

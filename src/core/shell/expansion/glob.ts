@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/fs/files.ts';
+import { unlessFileError, type Files } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import { StepCounter } from '../../sim/limits/within-limits.ts';
 import { isPattern, matches, unquotePattern } from './pattern.ts';
@@ -35,17 +35,9 @@ export function glob(files: Files, cwd: string, pattern: string): string[] {
 }
 
 function exists(files: Files, cwd: string, path: string): boolean {
-	try {
-		return files.exists(joinPath(cwd, path));
-	} catch {
-		return false;
-	}
+	return unlessFileError(() => files.exists(joinPath(cwd, path))) ?? false;
 }
 
 function isDirectory(files: Files, cwd: string, path: string): boolean {
-	try {
-		return files.isDirectory(joinPath(cwd, path));
-	} catch {
-		return false;
-	}
+	return unlessFileError(() => files.isDirectory(joinPath(cwd, path))) ?? false;
 }

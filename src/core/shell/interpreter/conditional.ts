@@ -1,5 +1,5 @@
 import type { TestExpression } from 'unbash';
-import type { Stat } from '../../sim/fs/files.ts';
+import { unlessFileError, type Stat } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
@@ -170,9 +170,5 @@ function compare(a: bigint, operator: string, b: bigint): boolean {
 
 function statOf(shell: Interpreter, path: string, follow: boolean): Stat | undefined {
 	if (path === '') return undefined;
-	try {
-		return shell.machine.files.stat(joinPath(shell.cwd, path), { follow });
-	} catch {
-		return undefined;
-	}
+	return unlessFileError(() => shell.machine.files.stat(joinPath(shell.cwd, path), { follow }));
 }

@@ -2,6 +2,7 @@ import { joinPath } from '../../sim/fs/paths.ts';
 import { programInFile } from '../../sim/fs/installed-program.ts';
 import { shebangOf } from '../../formats/shebang.ts';
 import type { MachineApi, Program } from '../../sim/sys.ts';
+import { unlessFileError } from '../../sim/fs/files.ts';
 
 /** Directories that appear to contain the simulated programs, although no files exist for them. */
 const PROGRAM_DIRECTORIES = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
@@ -67,10 +68,8 @@ function findAtPath(machine: MachineApi, file: string, isInterpreter = false): L
 }
 
 function kindOf(machine: MachineApi, path: string): 'file' | 'directory' | undefined {
-	try {
+	return unlessFileError(() => {
 		if (!machine.files.exists(path)) return undefined;
 		return machine.files.isDirectory(path) ? 'directory' : 'file';
-	} catch {
-		return undefined;
-	}
+	});
 }

@@ -3,6 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import { builtins, KEYWORDS } from '../builtins/table.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { Completion } from './line-editor.ts';
+import { unlessFileError } from '../../sim/fs/files.ts';
 
 /** Returns the tab completions at the cursor: commands, files, variables, or candidates supplied by the program. */
 export function* complete(shell: Interpreter, line: string, cursor: number): Process<Completion> {
@@ -63,14 +64,9 @@ function files(
 	const home = shell.variables.get('HOME') ?? '/root';
 	const path = joinPath(shell.cwd, (directory || '.').replace(/^~(?=\/)/, home));
 	const disk = shell.machine.files;
-	let names: string[];
-	try {
-		names = disk
-			.list(path)
-			.filter((name) => name.startsWith(prefix) && (prefix.startsWith('.') || !name.startsWith('.')));
-	} catch {
-		return plain(start, []);
-	}
+	const listed = unlessFileError(() => disk.list(path));
+	if (!listed) return plain(start, []);
+	const names = listed.filter((name) => name.startsWith(prefix) && (prefix.startsWith('.') || !name.startsWith('.')));
 	const marked = names.flatMap((name) => {
 		const child = `${path}/${name}`;
 		const isDirectory = kindAt(shell, child) === 'directory';
@@ -88,11 +84,7 @@ function files(
 }
 
 function kindAt(shell: Interpreter, path: string): string | undefined {
-	try {
-		return shell.machine.files.stat(path).kind;
-	} catch {
-		return undefined;
-	}
+	return unlessFileError(() => shell.machine.files.stat(path).kind);
 }
 
 function unquote(word: string): string {

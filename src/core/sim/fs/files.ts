@@ -54,6 +54,16 @@ export class FileError extends Error {
 	}
 }
 
+/** Returns what `read` returns, or undefined if it throws a FileError. */
+export function unlessFileError<T>(read: () => T): T | undefined {
+	try {
+		return read();
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return undefined;
+	}
+}
+
 /** Maps absolute paths to file contents or specs. A path that ends in '/' is a directory. */
 export type FileTree = Readonly<Record<string, string | FileSpec>>;
 

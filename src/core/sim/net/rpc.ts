@@ -5,6 +5,7 @@ import { andThen, Deferred, Signal, type Process } from '../process.ts';
 import { NetError } from './connection.ts';
 import { filterMessage } from './filtering.ts';
 import type { CallHandler } from './host.ts';
+import { rethrowBug } from '../invariant.ts';
 
 /**
  * Describes a message for the trace and the diagrams. `kind` is the letter that labels it, where 'D' covers the
@@ -105,6 +106,7 @@ function* outcomeOf(
 		return { value: yield* handler(payload, from) };
 	} catch (error) {
 		if (error instanceof Signal) throw error;
+		rethrowBug(error);
 		return { error };
 	}
 }

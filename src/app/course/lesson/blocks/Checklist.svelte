@@ -38,7 +38,8 @@
 			});
 			download(await useTool('ownFiles', recording, packed), 'swarmlab-files.zip', 'application/zip');
 			status = undefined;
-		} catch {
+		} catch (error) {
+			console.error(error);
 			status = 'failed';
 		}
 	}

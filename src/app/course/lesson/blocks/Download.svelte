@@ -19,7 +19,8 @@
 		try {
 			await saveFolder(session, settings.language, block.markdown);
 			status = undefined;
-		} catch {
+		} catch (error) {
+			console.error(error);
 			status = 'failed';
 		}
 	}

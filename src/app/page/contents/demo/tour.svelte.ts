@@ -7,6 +7,13 @@ import { filmFile } from './still.ts';
 
 export const LIVE = new Lazy(() => import('./live-tour.ts'));
 
+/** Downloads all that the tour needs, and returns a function that creates its player. */
+async function download(language: Language): Promise<() => Player> {
+	const [live, film] = await Promise.all([LIVE.request(), loadData<Film>(filmFile(language))]);
+	await live.loadFilm(film, language);
+	return () => new live.Player(film);
+}
+
 /** Loads the tour's film, and only lets it play while it can be seen. */
 export class Tour {
 	/** Undefined until the film has loaded. */
@@ -26,13 +33,11 @@ export class Tour {
 	async load(language: Language): Promise<void> {
 		if (language === this.language) return;
 		this.language = language;
-		try {
-			const [live, film] = await Promise.all([LIVE.request(), loadData<Film>(filmFile(language))]);
-			await live.loadFilm(film, language);
-			if (language === this.language) this.show(new live.Player(film));
-		} catch {
-			if (language === this.language) this.language = undefined;
-		}
+		// The loaders report a failed download themselves. Errors after that are bugs, so they aren't caught.
+		const create = await download(language).catch(() => undefined);
+		if (language !== this.language) return;
+		if (create) this.show(create());
+		else this.language = undefined;
 	}
 
 	setSeen(isSeen: boolean): void {

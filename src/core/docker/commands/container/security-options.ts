@@ -3,6 +3,7 @@ import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { readTextFile } from '../../files.ts';
+import { parseJson } from '../../../formats/lenient.ts';
 
 /**
  * The HostConfig fields set by `--security-opt`. The option `systempaths=unconfined` is sent as two empty path lists.
@@ -46,9 +47,6 @@ function* parseSecurityOption(context: CommandContext, text: string): Process<st
 }
 
 function compacted(json: string): string {
-	try {
-		return JSON.stringify(JSON.parse(json));
-	} catch {
-		return json;
-	}
+	const value = parseJson(json);
+	return value === undefined ? json : JSON.stringify(value);
 }

@@ -1,5 +1,6 @@
 import { FileError, type Files } from '../../../sim/fs/files.ts';
 import { joinPath } from '../../../sim/fs/paths.ts';
+import { parseJson } from '../../../formats/lenient.ts';
 
 /**
  * Stores a simulated database as a JSON file in its data directory. Every change is written immediately, so the data is
@@ -24,12 +25,9 @@ export class Store<Data extends object> {
 	 * @throws FileError if the file is unreadable or corrupt
 	 */
 	read(): Data {
-		const text = this.files.read(this.path);
-		try {
-			return JSON.parse(text) as Data;
-		} catch {
-			throw new FileError('EIO', this.path);
-		}
+		const data = parseJson(this.files.read(this.path));
+		if (data === undefined) throw new FileError('EIO', this.path);
+		return data as Data;
 	}
 
 	write(data: Data): void {

@@ -3,6 +3,7 @@ import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import { lineBuffered } from '../../../sim/stream.ts';
 import type { ContainerSys } from '../../../engine/runtime/program.ts';
+import { parseJson } from '../../../formats/lenient.ts';
 
 const CONNECT_MS = 10_000;
 
@@ -25,7 +26,7 @@ export function jsonLineHandler(
 				rest += chunk;
 				continue;
 			}
-			const request = parseLine(rest.slice(0, end));
+			const request = parseJson(rest.slice(0, end));
 			rest = rest.slice(end + 1);
 			if (typeof request !== 'object' || request === null) return 0;
 			try {
@@ -37,14 +38,6 @@ export function jsonLineHandler(
 			}
 		}
 	};
-}
-
-function parseLine(line: string): unknown {
-	try {
-		return JSON.parse(line);
-	} catch {
-		return undefined;
-	}
 }
 
 /**
@@ -90,7 +83,7 @@ export class DatabaseConnection {
 			if (end >= 0) {
 				const line = this.rest.slice(0, end);
 				this.rest = this.rest.slice(end + 1);
-				return parseLine(line) as Answer;
+				return parseJson(line) as Answer;
 			}
 			const chunk = yield* this.connection.read();
 			if (chunk === undefined) return undefined;

@@ -2,6 +2,7 @@ import { load } from 'js-yaml';
 import { isMap } from '../../yaml/read-yaml.ts';
 import type { Program } from './history.ts';
 import { fullText, isUsed, wordsIn, type Action } from './plan.ts';
+import { rethrowBug } from '../../../sim/invariant.ts';
 
 const isCreation = ({ name }: Program): boolean => /^docker (?:secret|config) create$/.test(name);
 /** Returns the name in `docker secret create [OPTIONS] NAME FILE`. */
@@ -42,7 +43,8 @@ function externalNames(text: string): string[] {
 	let stack: unknown;
 	try {
 		stack = load(text);
-	} catch {
+	} catch (error) {
+		rethrowBug(error);
 		return wordsIn(text);
 	}
 	const sections = isMap(stack) ? [stack['secrets'], stack['configs']].filter(isMap) : [];
