@@ -18,12 +18,12 @@ test('a bug in Raft is not an ignored message', () => {
 });
 
 test('a bug in the handler of a call does not get lost with the reply', () => {
-	const { wait, fault, view } = startMachines('28.2', { workers: 1 });
-	vi.spyOn(Dispatcher.prototype, 'heartbeat').mockImplementation(({ nodeId }) => {
-		if (nodeId !== view.machines.get('wrk1')?.nodeId) return 5000;
+	const { run, wait, fault } = startMachines('28.2', { workers: 1 });
+	vi.spyOn(Dispatcher.prototype, 'report').mockImplementationOnce(() => {
 		fault('power off wrk1');
 		return bug();
 	});
+	run('docker service create -d --constraint node.role==worker nginx');
 	expect(() => wait(20)).toThrow('planted');
 });
 
