@@ -1,8 +1,9 @@
+import type { KeepList } from '../common/redaction/redactor.ts';
 import { closeSync, constants, fchmodSync, fstatSync, ftruncateSync, openSync, writeFileSync } from 'node:fs';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
-import { KeepList, KEEP_OPTIONS } from './redaction/redactor.ts';
+import { KEEP_OPTIONS, keepListOf } from './keep-options.ts';
 import { HIDDEN, redactState } from './import/redact-state.ts';
 import { machinesOf } from './import/machines.ts';
 import { readSwarm } from './import/read-swarm.ts';
@@ -31,7 +32,7 @@ export async function importSwarm(argv: readonly string[]): Promise<number> {
 	];
 	if (endpoints.length === 0) throw new UsageError('name a manager of the swarm with --host or --context');
 	const seed = options.count('seed', 1);
-	const keep = KeepList.from(options);
+	const keep = keepListOf(options);
 	const { state, kept, changedCommands } = redactState(await readSwarm(endpoints), keep);
 	const { recording, notes } = rebuild(state, machinesOf(state.nodes), seed, changedCommands);
 	const text = `${JSON.stringify(recording)}\n`;

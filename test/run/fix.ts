@@ -28,7 +28,9 @@ const { LessonError } = await import('../../src/core/lesson/lesson-error.ts');
 const { descriptionFile, HAS_DESCRIPTION, readDescription } = await import('../harness/api-description/description.ts');
 const { leftOutPage, routesPage } = await import('../harness/left-out.ts');
 const { fieldsPage } = await import('../lessons/fields-page.ts');
+const { dockerSyntaxSource } = await import('../common/docker-syntax-source.ts');
 
+update('src/common/redaction/docker-syntax.json', dockerSyntaxSource());
 update('docs/lessons/fields.md', fieldsPage());
 update('docs/reference/left-out.md', leftOutPage().text);
 if (HAS_DESCRIPTION) update('docs/reference/api-routes.md', routesPage(readDescription(descriptionFile('1.50'))).text);

@@ -1,6 +1,7 @@
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow } from '../arguments.ts';
-import { KeepList, KEEP_OPTIONS } from '../redaction/redactor.ts';
+import type { KeepList } from '../../common/redaction/redactor.ts';
+import { KEEP_OPTIONS, keepListOf } from '../keep-options.ts';
 import { connect, type ConnectOptions } from '../real/connect.ts';
 import { contextEndpoint, currentContext, hostEndpoint, type Endpoint } from '../real/endpoint.ts';
 import { faultProgram } from '../real/faults.ts';
@@ -45,7 +46,7 @@ export async function connectCommand(argv: readonly string[]): Promise<number> {
 		const { address, close } = await showSwarm(endpoints.length > 0 ? endpoints : [contextEndpoint(currentContext())], {
 			port: options.count('port', 0),
 			lessons: [...options.positionals, COURSE],
-			keep: KeepList.from(options),
+			keep: keepListOf(options),
 			...(faults && { faults })
 		});
 		const stopped = untilStopped();

@@ -3,9 +3,10 @@ import { isSameCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { redactLine } from '../redaction/commands.ts';
-import { redactMessage } from '../redaction/messages.ts';
-import { Redactor, type KeepList } from '../redaction/redactor.ts';
+import { redactLine } from '../../common/redaction/commands.ts';
+import { redactMessage } from '../../common/redaction/messages.ts';
+import { namesIn } from '../../common/redaction/names.ts';
+import { Redactor, type KeepList } from '../../common/redaction/redactor.ts';
 
 const HIDDEN = '•••';
 /**
@@ -42,7 +43,7 @@ export class Masks {
 	 * @param lesson the lesson that's currently open
 	 */
 	line(message: FromServer, lesson: Lesson | undefined): string {
-		if (message.type !== 'frame' || message.events.length > 0) this.learnNames();
+		if (message.type !== 'frame' || message.events.length > 0) for (const name of namesIn(this.view)) this.names.add(name);
 		return encodeMessage(message, (field, text, holder) => {
 			switch (field) {
 				case 'line':
@@ -84,26 +85,5 @@ export class Masks {
 		const shown = line.replace(/\S+/g, (word) => (text.includes(word) ? word : this.redactor.maskSwarmKeys(word)));
 		const own = new Set(['', HIDDEN, ...text.split(SEPARATORS)]);
 		return shown.split(SEPARATORS).every((word) => own.has(word) || this.names.has(word)) ? shown : undefined;
-	}
-
-	private learnNames(): void {
-		const add = (...names: string[]): void => names.forEach((name) => name !== '' && this.names.add(name));
-		const addImage = (image: string): void => add(image, image.replace(/@.*/, ''));
-		for (const { name, address, containers } of this.view.machines.values()) {
-			add(name, address);
-			for (const { id, name: own } of containers.values()) add(own, id.slice(0, 12));
-		}
-		for (const { services, tasks, networks, secrets, configs } of this.view.stores.values()) {
-			for (const { name, image } of services.values()) {
-				add(name);
-				addImage(image);
-			}
-			for (const { id, name, image } of tasks.values()) {
-				add(`${name}.${id}`);
-				addImage(image);
-			}
-			for (const name of [...secrets.values(), ...configs.values()]) add(name);
-			for (const { name } of networks.values()) add(name);
-		}
 	}
 }

@@ -1,13 +1,5 @@
-import type { Command, Flag, FlagType } from '../../core/docker/command.ts';
-import { COMMAND_TREE } from '../../core/docker/commands/tree.ts';
+import { COMMANDS, GROUPS, type CommandSyntax, type FlagSyntax } from './docker-syntax.ts';
 import type { Redactor } from './redactor.ts';
-
-const COMMANDS: ReadonlyMap<string, Command> = new Map(
-	COMMAND_TREE.commands.flatMap((command) =>
-		[command.path, ...(command.also ?? []), ...(command.aliases ?? [])].map((path) => [path, command] as const)
-	)
-);
-const GROUPS = new Set(COMMAND_TREE.groups.map(({ path }) => path));
 
 /** Flags whose values are NAME=value pairs. Any -add or -rm suffix is stripped before matching. */
 const PAIR_FLAG = /^(?:env|label|container-label|log-opt|opt|sysctl|build-arg|filter)$/;
@@ -16,7 +8,6 @@ const NAME_FLAG =
 /** Fields that are safe to show in a flag's long syntax, as in `--secret source=db,target=/etc/db`. */
 const NAME_FIELD = /^(?:name|alias|source|src|target|uid|gid|mode|published|protocol|spread)$/;
 const PORTS = /^(?:[\d.]{7,15}:)?\d{1,5}(?:[:-]\d{1,5}){0,3}(?:\/(?:tcp|udp|sctp))?$/;
-const NUMBER_TYPES: readonly FlagType[] = ['bytes', 'decimal', 'duration', 'float', 'int', 'uint', 'uint16', 'uint32'];
 const NUMBER = /^[\d.]+(?:(?:[kmg]i?b?|[mun]?s|h)[\d.]+)*(?:[kmg]i?b?|[mun]?s|h)?$/i;
 /** Matches an object name or an image reference. */
 const NAME = /^\w[\w./-]*(?::[\w.-]+)?(?:@sha256:[\da-f]+)?$/;
@@ -50,7 +41,7 @@ export function redactDockerArguments(
 			const isNew = isFirst && NAMING.test(command.path) && NAME.test(word) && !word.includes('//');
 			const isKnown = redactor.isAddress(word.replace(/=\d{1,5}$/, '')) || /^(?:worker|manager|self)$/.test(word);
 			shown.push(isNew || (isKnown && command.path !== 'login') ? word : redactor.value('', word));
-			if (command.interspersed === false) shown.push(...inContainer(words.slice(shown.length)));
+			if (!command.interspersed) shown.push(...inContainer(words.slice(shown.length)));
 			isFirst = false;
 		}
 	}
@@ -59,7 +50,7 @@ export function redactDockerArguments(
 
 /** Redacts one flag. Returns the words that it consumed (one or two), or undefined if the flag is unknown. */
 function redactFlag(
-	{ flags }: Command,
+	{ flags }: CommandSyntax,
 	word: string,
 	next: string | undefined,
 	redactor: Redactor
@@ -74,9 +65,9 @@ function redactFlag(
 	return flag.type === 'bool' || next === undefined ? [word] : [word, redactValue(flag, next, redactor)];
 }
 
-function redactValue({ name, type }: Flag, value: string, redactor: Redactor): string {
+function redactValue({ name, type }: FlagSyntax, value: string, redactor: Redactor): string {
 	const plain = name.replace(/-(?:add|rm)$/, '');
-	const isNumber = NUMBER_TYPES.includes(type) && value.length < 12 && NUMBER.test(value);
+	const isNumber = type === 'number' && value.length < 12 && NUMBER.test(value);
 	if (redactor.keeps(name) || isNumber || plain === 'constraint') return redactor.maskSwarmKeys(value);
 	if (plain === 'publish') return redactFields(value, PORTS, redactor);
 	if (NAME_FLAG.test(plain)) return redactFields(value, NAME, redactor);

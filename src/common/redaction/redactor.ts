@@ -1,4 +1,3 @@
-import type { OptionRow, Options } from '../arguments.ts';
 import {
 	ADDRESS_SETTING,
 	NAME_SETTING,
@@ -12,15 +11,6 @@ import {
 	SWITCH
 } from './harmless.ts';
 
-export const KEEP_OPTIONS: readonly OptionRow[] = [
-	{
-		name: 'keep',
-		value: 'NAME',
-		text: "don't hide the values of the variable, label, option, config or service with this name; once for each name"
-	},
-	{ name: 'keep-all', text: "don't hide any values, not even passwords. Join tokens and unlock keys stay hidden" }
-];
-
 /** The values that the user has exempted from redaction with --keep or --keep-all. */
 export class KeepList {
 	private readonly found = new Set<string>();
@@ -29,10 +19,6 @@ export class KeepList {
 		private readonly names: readonly string[] = [],
 		readonly isAll = false
 	) {}
-
-	static from(options: Options): KeepList {
-		return new KeepList(options.all('keep'), options.has('keep-all'));
-	}
 
 	has(name: string): boolean {
 		const isNamed = name !== '' && this.names.includes(name);

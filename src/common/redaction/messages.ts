@@ -27,7 +27,8 @@ const PHRASES = [
 	String.raw`Bind for 0\.0\.0\.0:\d{1,5} failed|port is already allocated|connect|connection refused`,
 	'no such file or directory|permission denied|no space left on device|context deadline exceeded|unknown'
 ];
-const KNOWN = new RegExp(`^(?:${PHRASES.join('|')}|)$`);
+/** Matches one colon-separated segment of a message, if it only has Docker's own words. */
+export const KNOWN_PHRASE = new RegExp(`^(?:${PHRASES.join('|')}|)$`);
 
 /**
  * Redacts the error or status message of a task, node or update. These can quote commands, addresses and mount options.
@@ -36,7 +37,7 @@ export function redactMessage(message: string, redactor: Redactor): string {
 	if (redactor.keeps()) return redactor.maskSwarmKeys(message);
 	return message
 		.split(': ')
-		.map((part) => (KNOWN.test(part) || redactor.isName(part) ? part : redactor.mask))
+		.map((part) => (KNOWN_PHRASE.test(part) || redactor.isName(part) ? part : redactor.mask))
 		.filter((part, i, parts) => part !== redactor.mask || parts[i - 1] !== part)
 		.join(': ');
 }
