@@ -10,7 +10,11 @@ const flagText = ({ name, short = '', type }: Flag): string =>
 export function dockerSyntaxSource(): string {
 	const groups = JSON.stringify(COMMAND_TREE.groups.map(({ path }) => path));
 	const commands = COMMAND_TREE.commands.map(({ path, also = [], aliases = [], interspersed = true, flags }) =>
-		JSON.stringify({ paths: [...new Set([path, ...also, ...aliases])], interspersed, flags: flags.map(flagText).join(' ') })
+		JSON.stringify({
+			paths: [...new Set([path, ...also, ...aliases])],
+			interspersed,
+			flags: flags.map(flagText).join(' ')
+		})
 	);
 	return `{"groups":${groups},"commands":[\n${commands.join(',\n')}\n]}\n`;
 }

@@ -43,7 +43,8 @@ export class Masks {
 	 * @param lesson the lesson that's currently open
 	 */
 	line(message: FromServer, lesson: Lesson | undefined): string {
-		if (message.type !== 'frame' || message.events.length > 0) for (const name of namesIn(this.view)) this.names.add(name);
+		if (message.type !== 'frame' || message.events.length > 0)
+			for (const name of namesIn(this.view)) this.names.add(name);
 		return encodeMessage(message, (field, text, holder) => {
 			switch (field) {
 				case 'line':

@@ -16,9 +16,15 @@ export const picture = {
 	copy: 'Copy Markdown',
 	copied: 'Copied.',
 	notCopied: "Your browser didn't copy it. Copy it from the field.",
-	masked: 'Tokens and passwords are masked where Swarmlab recognizes them. Check the picture before you publish it.',
+	hidden: {
+		title: 'Hidden values',
+		some: "Swarmlab hides every value that it doesn't know to be harmless. Check the picture before you publish it.",
+		none: 'Swarmlab found nothing to hide. Check the picture before you publish it.',
+		show: 'Show',
+		after: (label: string): string => `(after ${label})`
+	},
 	link: { session: 'Link the picture to this cluster', figure: 'Link the picture to the live figure' },
-	linkHasInput: "The link contains everything that was typed, including passwords. They aren't masked there.",
+	linkHasInput: "The link contains everything that was typed, including passwords. They aren't hidden there.",
 	noLink: {
 		local: "There's no link to the cluster, because your readers can't reach this site.",
 		long: "There's no link to the cluster, because this session is too long for one.",

@@ -17,7 +17,13 @@ export const picture: PictureTexts = {
 	copy: '复制 Markdown',
 	copied: '已复制。',
 	notCopied: '浏览器没能复制，请从文本框里手动复制。',
-	masked: 'Swarmlab 能识别的令牌和密码都已打码。发布前请再检查一遍图片。',
+	hidden: {
+		title: '已打码的内容',
+		some: '凡是不能确定可以公开的值，Swarmlab 都会打码。发布前请再检查一遍图片。',
+		none: 'Swarmlab 没有发现需要打码的内容。发布前请再检查一遍图片。',
+		show: '显示',
+		after: (label) => `（在 ${label} 之后）`
+	},
 	link: { session: '点击图片时打开这个集群', figure: '点击图片时打开可交互的原图' },
 	linkHasInput: '链接里有输入过的全部内容，其中的密码不会打码。',
 	noLink: {

@@ -57,6 +57,9 @@ it("saves a request's story as a GIF without its password, and links it to the s
 	// With reduced motion, the preview stands still.
 	expect(await dialog.getByRole('img').getAttribute('src')).toMatch(/^data:image\/svg/);
 	expect(await axe(page)).toEqual([]);
+	// The link would give the password away, so the author has to ask for it.
+	expect(await markdown.inputValue()).toMatch(/^!\[[^\]]*\]\(swarmlab-ingress\.gif\)$/);
+	await dialog.getByRole('checkbox', { name: picture.link.session }).check();
 	const [, alt, link] = /^\[!\[(.*)\]\(swarmlab-ingress\.gif\)\]\((.*)\)$/.exec(await markdown.inputValue())!;
 	expect(alt).toMatch(/^mgr1 sent a request to wrk1\./);
 	const frames = await decode(page, await buffer(await (await downloadPicture(page, 'gif')).createReadStream()));
@@ -66,9 +69,17 @@ it("saves a request's story as a GIF without its password, and links it to the s
 
 	await button.press('Enter');
 	const svg = await textOf(await downloadPicture(page, 'svg'));
-	for (const text of ['curl -sI http://ann:••••••@wrk1', 'Swarmlab', 'swarmlab.example'])
+	for (const text of ['curl -sI http://••••••@wrk1', 'Swarmlab', 'swarmlab.example'])
 		expect(svg).toContain(`>${text}</text>`);
 	expect(svg).not.toContain('hunter2');
+
+	await button.press('Enter');
+	await dialog.getByRole('radio', { name: picture.formats.svg }).click();
+	const choice = dialog.getByRole('checkbox', { name: `${picture.hidden.show} ann:hunter2` });
+	await choice.press('Space');
+	await expect.poll(() => dialog.getByRole('img').getAttribute('src')).toContain('hunter2');
+	expect(await isFocused(choice)).toBe(true);
+	expect(await textOf(await downloadPicture(page, 'svg'))).toContain('>curl -sI http://ann:hunter2@wrk1</text>');
 
 	const reader = await site.open(link!.replace(`${PUBLISHED}/`, ''));
 	await reader.locator('[data-name=ingress][aria-selected=true]').waitFor();

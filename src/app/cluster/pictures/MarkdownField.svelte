@@ -14,13 +14,16 @@
 		/** Undefined until the picture has been drawn. */
 		alt: string | undefined;
 		link: Subject['link'];
+		/** True if a link to the session would give away a hidden value. Undefined until that's known. */
+		hasOwnValues: boolean | undefined;
 		t: PictureTexts;
 	}
 
-	let { file, alt, link, t }: Props = $props();
+	let { file, alt, link, hasOwnValues, t }: Props = $props();
 	let address = $state<string>();
 	let whyNoLink = $state<keyof PictureTexts['noLink']>();
-	let isLinked = $state(true);
+	let wantsLink = $state<boolean>();
+	let isLinked = $derived(wantsLink ?? (link.to === 'figure' || hasOwnValues === false));
 	let markdown = $derived(alt === undefined ? '' : pictureMarkdown(file, alt, isLinked ? address : undefined));
 	let copied = $state.raw<{ markdown: string; hasWorked: boolean }>();
 
@@ -41,11 +44,15 @@
 <div class="markdown">
 	<label class="field">
 		{t.markdown}
-		<textarea readonly rows="6" value={markdown} onfocus={({ currentTarget }) => currentTarget.select()}></textarea>
+		<textarea readonly rows="4" value={markdown} onfocus={({ currentTarget }) => currentTarget.select()}></textarea>
 	</label>
 	{#if address}
-		<label class="choice"><input type="checkbox" bind:checked={isLinked} />{t.link[link.to]}</label>
-		{#if isLinked && link.to === 'session'}<p class="warning">{t.linkHasInput}</p>{/if}
+		<label class="choice"
+			><input type="checkbox" bind:checked={() => isLinked, (checked) => (wantsLink = checked)} />{t.link[
+				link.to
+			]}</label
+		>
+		{#if link.to === 'session'}<p class="warning">{t.linkHasInput}</p>{/if}
 	{:else if whyNoLink}
 		<p>{t.noLink[whyNoLink]}</p>
 	{/if}
@@ -55,7 +62,6 @@
 		>
 		<span aria-live="polite">{copied?.markdown === markdown ? (copied.hasWorked ? t.copied : t.notCopied) : ''}</span>
 	</div>
-	<p>{t.masked}</p>
 </div>
 
 <style>

@@ -6,7 +6,9 @@
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import { draw, type Drawn } from './draw.ts';
 	import { MAX_FRAMES, MAX_MEGABYTES, TooLargeError } from './frames.ts';
+	import HiddenValues from './HiddenValues.svelte';
 	import MarkdownField from './MarkdownField.svelte';
+	import type { Mask } from './mask/mask.ts';
 	import Preview from './Preview.svelte';
 	import type { PictureFormat, Subject } from './subject.ts';
 
@@ -20,6 +22,9 @@
 	let progress = $state(0);
 	let failure = $state.raw<Error>();
 	let isSaved = $state(false);
+	/** What the pictures so far have hidden. It stays while the next one is drawn, so that the list keeps the focus. */
+	let hidden = $state.raw<Pick<Mask, 'found' | 'hasOwnValues'>>();
+	let shown = $state.raw<ReadonlySet<string>>(new Set());
 	let job: AbortController | undefined;
 
 	async function start(): Promise<void> {
@@ -30,10 +35,14 @@
 		isSaved = false;
 		try {
 			const result = await draw(subject, format, {
+				shown,
 				signal,
 				onprogress: (share) => !signal.aborted && (progress = share)
 			});
-			if (!signal.aborted) drawn = result;
+			if (signal.aborted) return;
+			drawn = result;
+			const { found, hasOwnValues } = result.mask;
+			hidden = { found: new Map([...(hidden?.found ?? []), ...found]), hasOwnValues };
 		} catch (error) {
 			if (!signal.aborted) failure = error instanceof Error ? error : new Error(String(error));
 		}
@@ -48,6 +57,11 @@
 	function choose(chosen: PictureFormat): void {
 		if (chosen === format) return;
 		format = chosen;
+		void start();
+	}
+
+	function show(values: ReadonlySet<string>): void {
+		shown = values;
 		void start();
 	}
 
@@ -87,7 +101,10 @@
 				<progress aria-label={t.drawing} value={progress}></progress>
 			{/if}
 		</div>
-		<MarkdownField {file} alt={drawn?.alt} link={subject.link} {t} />
+		<div class="side">
+			{#if hidden}<HiddenValues values={[...hidden.found.values()]} {shown} {t} onchange={show} />{/if}
+			<MarkdownField {file} alt={drawn?.alt} link={subject.link} hasOwnValues={hidden?.hasOwnValues} {t} />
+		</div>
 	</div>
 	<footer>
 		<p role="status">{status}</p>
@@ -157,6 +174,12 @@
 		min-height: 18rem;
 		border-radius: 6px;
 		background: var(--sunk);
+	}
+
+	.side {
+		display: grid;
+		grid-template-columns: minmax(0, 1fr);
+		gap: 1rem;
 	}
 
 	.picture p {

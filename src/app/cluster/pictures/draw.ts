@@ -7,6 +7,7 @@ import type { Scene } from '../film/film.ts';
 import { loadFilm } from '../film/load-film.ts';
 import { Reel } from '../film/reel.ts';
 import { framesOf, MAX_MEGABYTES, TooLargeError } from './frames.ts';
+import type { Mask } from './mask/mask.ts';
 import Sheet from './Sheet.svelte';
 import type { PictureFormat, Subject } from './subject.ts';
 
@@ -17,6 +18,8 @@ const MEASURING = 0.25;
 export interface Drawn {
 	file: Blob;
 	alt: string;
+	/** Knows the values that the picture hides. */
+	mask: Mask;
 	/** An SVG document of the picture, or of a GIF's last frame. */
 	poster: string;
 	/** A GIF's length in ms. */
@@ -31,6 +34,8 @@ interface SheetApi {
 }
 
 interface Job {
+	/** The hidden values that the author has chosen to show. */
+	shown: ReadonlySet<string>;
 	signal: AbortSignal;
 	/** Called with the share of the work that's done. */
 	onprogress(share: number): void;
@@ -38,26 +43,29 @@ interface Job {
 
 /** @throws TooLargeError, or the signal's reason once it's aborted */
 export function draw(subject: Subject, format: PictureFormat, job: Job): Promise<Drawn> {
-	return format === 'gif' ? drawGif(subject, job) : drawStill(subject, format);
+	return format === 'gif' ? drawGif(subject, job) : drawStill(subject, format, job);
 }
 
-async function drawStill(subject: Subject, format: 'png' | 'svg'): Promise<Drawn> {
-	const { scene, heading, alt } = subject.still;
+async function drawStill(subject: Subject, format: 'png' | 'svg', job: Job): Promise<Drawn> {
+	const { scene, heading, alt, mask } = subject.still(job.shown);
 	await loadFilm({ shots: [scene] }, subject.language);
 	const layout = { heading, hasTerminal: scene.command !== undefined, hasRun: false };
 	const poster = await withSheet(subject, layout, async (sheet) => {
 		await sheet.show(scene);
 		sheet.measure();
 		sheet.fit();
-		return tracedSvg(await sheet.show(scene), alt, subject.mask);
+		return tracedSvg(await sheet.show(scene), alt, mask.sentence);
 	});
 	const file =
 		format === 'svg' ? new Blob([poster], { type: 'image/svg+xml' }) : await (await canvasOf(poster)).convertToBlob();
-	return { file, alt, poster };
+	return { file, alt, mask, poster };
 }
 
 async function drawGif(subject: Subject, job: Job): Promise<Drawn> {
-	const [{ film, heading, alt }, { GifWriter }] = await Promise.all([subject.film!(), ENCODER.request()]);
+	const [{ film, heading, alt, mask }, { GifWriter }] = await Promise.all([
+		subject.film!(job.shown),
+		ENCODER.request()
+	]);
 	await loadFilm(film, subject.language);
 	const reel = new Reel(film);
 	const frames = framesOf(reel);
@@ -79,13 +87,13 @@ async function drawGif(subject: Subject, job: Job): Promise<Drawn> {
 		let poster = '';
 		for (const [i, frame] of frames.entries()) {
 			const share = (i + 1) / frames.length;
-			poster = tracedSvg(await sheet.show(sceneOf(i), share), alt, subject.mask);
+			poster = tracedSvg(await sheet.show(sceneOf(i), share), alt, mask.sentence);
 			const canvas = await canvasOf(poster);
 			gif.add(canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height), frame.ms);
 			if (gif.size > MAX_MEGABYTES * 1e6) throw new TooLargeError();
 			job.onprogress(MEASURING + (1 - MEASURING) * share);
 		}
-		return { file: new Blob([gif.finish()], { type: 'image/gif' }), alt, poster, ms };
+		return { file: new Blob([gif.finish()], { type: 'image/gif' }), alt, mask, poster, ms };
 	});
 }
 

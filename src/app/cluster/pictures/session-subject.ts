@@ -5,12 +5,14 @@ import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import { resultOf } from '../../simulation/session/command-result.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { fittingLink } from '../../work/links/make-link.ts';
-import { explainerFor } from '../explanation/event-explainer.ts';
+import { EventExplainer } from '../explanation/event-explainer.ts';
 import { momentsOf } from '../explanation/moments.svelte.ts';
 import type { Scene } from '../film/film.ts';
 import { Reel } from '../film/reel.ts';
 import { captionOf } from '../film/story-shots.ts';
-import { maskFor } from './mask.ts';
+import { Mask } from './mask/mask.ts';
+import { maskedData } from './mask/masked-data.ts';
+import { sourcesOf, suppliesOf } from './mask/sources.ts';
 import { commandBehind, storyFilm, type Past } from './story-film.ts';
 import type { Subject } from './subject.ts';
 
@@ -24,22 +26,26 @@ export interface View {
 
 /** Returns what a session shows now, and the story that's being stepped through or is on offer. */
 export function sessionSubject(session: Session, view: View, language: Language): Subject {
-	const past = pastOf(session, language);
+	const pastWith = pastOf(session, language);
 	const { story } = momentsOf(session);
 	const { pastView } = session.facts;
-	const scene = sceneOf(session, view, past);
+	const sceneIn = sceneOf(session, view);
 	const { diagram } = view;
 	return {
 		name: `${session.initial?.lesson?.id ?? 'swarmlab'}-${diagram}`,
 		language,
-		mask: past.mask,
-		still: { scene, heading: [], alt: scene.caption },
+		still(shown) {
+			const past = pastWith(shown);
+			const scene = sceneIn(past);
+			return { scene, heading: [], alt: scene.caption, mask: past.mask };
+		},
 		film:
 			story &&
-			(async () => {
+			(async (shown) => {
+				const past = pastWith(shown);
 				const film = storyFilm(story, await session.stills.framesOf(story), past);
 				const alt = film.shots.map(({ caption }) => caption).join(CLUSTER_TEXTS[language].space);
-				return { film, heading: [], alt };
+				return { film, heading: [], alt, mask: past.mask };
 			}),
 		link: {
 			to: 'session',
@@ -49,40 +55,56 @@ export function sessionSubject(session: Session, view: View, language: Language)
 	};
 }
 
-function pastOf({ facts, machines, terminals }: Session, language: Language): Past {
-	const { commands } = facts.present.cluster;
-	return {
-		explainer: explainerFor(facts.past),
+/** Returns a function that masks the session's past, except for the values that the author shows. */
+function pastOf(
+	{ facts, machines, terminals, initial }: Session,
+	language: Language
+): (shown: ReadonlySet<string>) => Past {
+	const events = [...facts.past.events];
+	const originals = new EventExplainer(events);
+	const sources = sourcesOf(facts.present.cluster, events, initial?.lesson && suppliesOf(initial.lesson));
+	return (shown) => ({
+		// Most events aren't in the picture. They get a mask of their own, so that the dialog doesn't list their values.
+		explainer: new EventExplainer(maskedData(events, new Mask(sources, shown))),
+		original: (seq) => originals.find(seq),
 		machines,
 		language,
-		mask: maskFor(commands.map(({ line }) => line)),
+		mask: new Mask(sources, shown),
 		outputOf: ({ where, id }) =>
 			resultOf(terminals.outputs, { machine: where, id, code: 0 }, language)?.lines.join('\n')
-	};
+	});
 }
 
-function sceneOf(session: Session, { diagram, title, show }: View, past: Past): Scene {
+/** Returns a function that builds the scene which the session shows now. */
+function sceneOf(session: Session, { diagram, title, show }: View): (past: Past) => Scene {
 	const { still } = session.selection;
-	if (still) {
-		const reel = new Reel(storyFilm(still.story, still.frames, past));
-		const moment = reel.sceneAt(reel.endOf(still.index));
-		const isOwn = diagram === moment.diagram;
-		return { ...moment, diagram, show, still: isOwn ? moment.still : undefined, skipped: undefined };
-	}
-	const { news } = momentsOf(session);
-	const command = news && commandBehind([news.event], past);
-	return {
-		diagram,
-		show,
-		machines: past.machines,
-		// The simulation goes on while the dialog is open.
-		cluster: reviveView(structuredClone(session.facts.cluster)),
-		now: session.now,
-		speed: 0,
-		still: undefined,
-		caption: news ? past.mask(captionOf(news.headline, news.story, past.explainer, past.language)) : title,
-		command: command && { ...command, typed: command.text.length, lines: command.output[0]?.lines ?? [] },
-		skipped: undefined,
-		isAsked: false
+	if (still)
+		return (past) => {
+			const reel = new Reel(storyFilm(still.story, still.frames, past));
+			const moment = reel.sceneAt(reel.endOf(still.index));
+			const isOwn = diagram === moment.diagram;
+			return { ...moment, diagram, show, still: isOwn ? moment.still : undefined, skipped: undefined };
+		};
+	const latest = momentsOf(session).news;
+	// The simulation goes on while the dialog is open.
+	const snapshot = reviveView(structuredClone(session.facts.cluster));
+	const { now } = session;
+	return (past) => {
+		const { mask, explainer, language, machines } = past;
+		const [news, cluster] = maskedData([latest, snapshot] as const, mask);
+		const command = news && commandBehind([news.event], past);
+		return {
+			diagram,
+			show,
+			machines,
+			cluster,
+			now,
+			speed: 0,
+			still: undefined,
+			caption: news ? mask.sentence(captionOf(news.headline, news.story, explainer, language)) : title,
+			command: command && { ...command, typed: command.text.length, lines: command.output[0]?.lines ?? [] },
+			skipped: undefined,
+			isAsked: false
+		};
 	};
 }

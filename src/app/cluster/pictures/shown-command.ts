@@ -1,5 +1,5 @@
 import { widthOf } from '../../xterm/scrolling/tables.ts';
-import type { Mask } from './mask.ts';
+import type { Mask } from './mask/mask.ts';
 
 /** The number of characters that fit into a line of a picture's terminal. */
 const COLUMNS = 47;
@@ -9,7 +9,8 @@ const OUTPUT_ROWS = 3;
 /** Returns a command as a picture shows it: masked, on one line, and cut off if it's very long. */
 export const shownCommand = (line: string, mask: Mask): string =>
 	cut(
-		mask(line)
+		mask
+			.command(line)
 			.split(/\\?\n/)
 			.map((part) => part.trim())
 			.join(' '),
@@ -17,10 +18,11 @@ export const shownCommand = (line: string, mask: Mask): string =>
 	);
 
 /** Returns the few lines of output that a picture shows: the end of a progress display, and otherwise the start. */
-export function shownOutput(output: string, mask: Mask): string[] {
-	const lines = mask(output)
+export function shownOutput(command: string, output: string, mask: Mask): string[] {
+	const lines = mask
+		.output(command, output)
 		.split('\n')
-		.map((line) => mask(line).replace(/\s+/g, ' ').trim())
+		.map((line) => line.replace(/\s+/g, ' ').trim())
 		.filter(Boolean);
 	const isProgress = lines.some((line) => line.startsWith('overall progress:'));
 	const shown = isProgress ? lines.filter((line) => /^(?:overall progress|verify):/.test(line)) : lines;

@@ -5,12 +5,16 @@ import { actionOf } from '../../../core/view/moments/storyteller.ts';
 import type { EventExplainer } from '../explanation/event-explainer.ts';
 import type { Film, ShotCommand } from '../film/film.ts';
 import { captionOf, storyShots } from '../film/story-shots.ts';
-import type { Mask } from './mask.ts';
+import type { Mask } from './mask/mask.ts';
+import { maskedData } from './mask/masked-data.ts';
 import { shownCommand, shownOutput } from './shown-command.ts';
 
 /** What a session knows about its past. */
 export interface Past {
+	/** Explains the events with their values masked. */
 	explainer: EventExplainer;
+	/** Returns the event with this sequence number as it happened. */
+	original(seq: number): SeenEvent | undefined;
 	machines: Film['machines'];
 	language: Language;
 	mask: Mask;
@@ -19,11 +23,12 @@ export interface Past {
 }
 
 /** Returns a film with one shot for each moment of a story, below which is the command or fault that began it. */
-export function storyFilm(story: Story, frames: readonly ClusterView[], past: Past): Film {
+export function storyFilm(told: Story, views: readonly ClusterView[], past: Past): Film {
 	const { explainer, machines, language, mask } = past;
+	const [story, frames] = maskedData([told, views] as const, mask);
 	const command = commandBehind(eventsOf(story, explainer), past);
 	const shots = storyShots(story, 0, explainer, language).map((shot, i, all) => {
-		const masked = { ...shot, caption: mask(shot.caption) };
+		const masked = { ...shot, caption: mask.sentence(shot.caption) };
 		// The first caption already describes a fault.
 		if (!command || (i === 0 && !command.machine)) return masked;
 		// The output would give the result away, so it only appears in the last shot.
@@ -40,12 +45,13 @@ export function commandBehind(events: readonly SeenEvent[], past: Past): ShotCom
 	if (!action) return undefined;
 	if (action.type !== 'command')
 		return { machine: undefined, text: plainCaption({ is: 'event', event: action }, past), output: [] };
-	const lines = shownOutput(past.outputOf(action) ?? '', past.mask);
-	return { machine: action.where, text: shownCommand(action.line, past.mask), output: [{ t: 0, lines }] };
+	const { line } = past.original(action.seq) as typeof action;
+	const lines = shownOutput(line, past.outputOf(action) ?? '', past.mask);
+	return { machine: action.where, text: shownCommand(line, past.mask), output: [{ t: 0, lines }] };
 }
 
 const plainCaption = (statement: Statement, { explainer, language, mask }: Past): string =>
-	mask(captionOf(statement, undefined, explainer, language)).replaceAll('`', '');
+	mask.sentence(captionOf(statement, undefined, explainer, language)).replaceAll('`', '');
 
 const eventsOf = ({ moments }: Story, log: EventExplainer): SeenEvent[] =>
 	moments.flatMap(({ statement, at }) => ('event' in statement ? statement.event : (log.find(at.seq) ?? [])));

@@ -2,28 +2,28 @@ import type { Component } from 'svelte';
 import type { Language } from '../../../core/locale/languages.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Film, Scene } from '../film/film.ts';
-import type { Mask } from './mask.ts';
+import type { Mask } from './mask/mask.ts';
 
 export type PictureFormat = 'gif' | 'png' | 'svg';
 
-/** What the dialog saves: a story, a figure or a diagram. Its commands and captions are already masked. */
+/** What the dialog saves: a story, a figure or a diagram. Its pictures take the values that the author has chosen to show. */
 export interface Subject {
 	/** The file's name, without an extension. */
 	name: string;
 	language: Language;
-	/** Masks the texts that the diagram draws. */
-	mask: Mask;
 	/** The picture for PNG and SVG. */
-	still: Labels & { scene: Scene };
+	still(shown: ReadonlySet<string>): Content & { scene: Scene };
 	/** Builds the film for a GIF. Undefined if there's nothing to animate. */
-	film: (() => Promise<Labels & { film: Film }>) | undefined;
+	film: ((shown: ReadonlySet<string>) => Promise<Content & { film: Film }>) | undefined;
 	/** Where the picture links to. A session's address contains all that was typed. */
 	link: { to: 'session' | 'figure'; address(): Promise<string> };
 	/** A further drawing above the diagram. */
 	Above?: Component<{ cluster: ClusterView; now: number; width: number; language: Language; asText: boolean }>;
 }
 
-interface Labels {
+interface Content {
+	/** The mask that has been applied to the picture's data, commands and captions. */
+	mask: Mask;
 	/** Lines of text at the picture's top. */
 	heading: readonly string[];
 	/** The text alternative. */

@@ -8,7 +8,8 @@ import { EventExplainer } from '../../cluster/explanation/event-explainer.ts';
 import type { Film, Point, Shot, ShotCommand } from '../../cluster/film/film.ts';
 import { NOTABLE_WAIT_MS, readingMs } from '../../cluster/film/pace.ts';
 import { captionOf, skippedLabel } from '../../cluster/film/story-shots.ts';
-import type { Mask } from '../../cluster/pictures/mask.ts';
+import type { Mask } from '../../cluster/pictures/mask/mask.ts';
+import { maskedData } from '../../cluster/pictures/mask/masked-data.ts';
 import { shownCommand, shownOutput } from '../../cluster/pictures/shown-command.ts';
 import type { FigureTrace } from '../../simulation/worker-client/figure-trace.ts';
 
@@ -32,7 +33,7 @@ export const shownParts = ({ show }: Figure): Showable[] => show.filter((part) =
 export function figureFilm(figure: Figure, trace: FigureTrace, { machines, language, mask }: Options): Film {
 	const { events, from, end, outcome } = trace;
 	const explainer = new EventExplainer(events);
-	const title = mask(figure.caption);
+	const title = mask.sentence(figure.caption);
 	const actions = events.filter(({ type, seq }) => seq > from.seq && (type === 'command' || type === 'fault'));
 	const last = { t: end, seq: Infinity };
 	// A script often waits for longer than things take. The film skips that wait, unless it's all there is to see.
@@ -45,7 +46,7 @@ export function figureFilm(figure: Figure, trace: FigureTrace, { machines, langu
 	function commandOf(action: SeenEvent | undefined): ShotCommand | undefined {
 		if (action?.type !== 'command') return undefined;
 		const index = transcript.findIndex(({ node }) => node === action.where);
-		const lines = index < 0 ? [] : shownOutput(transcript.splice(index, 1)[0]!.output, mask);
+		const lines = index < 0 ? [] : shownOutput(action.line, transcript.splice(index, 1)[0]!.output, mask);
 		const ended = events.find(
 			(one) => one.type === 'command.end' && one.where === action.where && one.id === action.id
 		);
@@ -58,7 +59,9 @@ export function figureFilm(figure: Figure, trace: FigureTrace, { machines, langu
 
 	function shotOf(action: SeenEvent | undefined, start: Point, to: Point): Shot {
 		const isFault = action?.type === 'fault';
-		const caption = isFault ? mask(captionOf({ is: 'event', event: action }, undefined, explainer, language)) : title;
+		const caption = isFault
+			? mask.sentence(captionOf({ is: 'event', event: action }, undefined, explainer, language))
+			: title;
 		const virtualMs = to.t - start.t;
 		const run = Math.round(virtualMs / speed);
 		const ms = Math.max(run + AFTER_RUN_MS, isFault ? readingMs(caption) : COMMAND_MS);
@@ -75,13 +78,20 @@ export function figureFilm(figure: Figure, trace: FigureTrace, { machines, langu
 		{ ...opening, ms: Math.max(opening.ms, readingMs(title) / 2) },
 		...actions.map((action, i) => shotOf(action, action, before(actions[i + 1]) ?? settled))
 	];
-	const caption = mask(outcome.result) || title;
+	const caption = mask.sentence(outcome.result) || title;
 	const { command } = shots.at(-1)!;
 	const picture = { from: last, to: last, ms: 0 };
 	const skipped = skippedLabel(end - settled.t, language);
 	const ms = readingMs(caption);
 	shots.push({ ...common, ms, caption, picture, ...(command && { command }), ...(skipped && { skipped }) });
-	return { title, machines, events, stories: [], chapters: [{ id: figure.id, title }], shots };
+	return {
+		title,
+		machines,
+		events: maskedData(events, mask),
+		stories: [],
+		chapters: [{ id: figure.id, title }],
+		shots
+	};
 }
 
 /** Returns the point just before an action. Events that only diagrams see have fractional sequence numbers. */

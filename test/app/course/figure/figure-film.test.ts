@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { Reel } from '../../../../src/app/cluster/film/reel.ts';
 import { framesOf, TooLargeError } from '../../../../src/app/cluster/pictures/frames.ts';
-import { maskFor } from '../../../../src/app/cluster/pictures/mask.ts';
 import { figureFilm } from '../../../../src/app/course/figure/figure-film.ts';
 import type { Figure } from '../../../../src/core/lesson/figure/figure.ts';
 import type { SeenEvent } from '../../../../src/core/view/cluster.ts';
+import { maskFor } from '../../cluster/pictures/mask-for.ts';
 
 const FIGURE = { id: 'login', caption: 'A login.', view: 'replicas', show: ['heartbeats'] } as Figure;
 
