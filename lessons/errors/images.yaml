@@ -12,7 +12,7 @@ setup: |
   mgr1$ docker service create -d --restart-condition none --name web nginx:nosuchtag
   # until tasks.exists(t, t.error != '')
 probe: mgr1$ docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' web | head -n 1
-first: mgr1$ docker pull nginx:nosuchtag
+first: mgr1$ journalctl -u docker -g pull -n 5 --no-pager
 fix: |
   mgr1$ docker service update -d --image nginx:alpine web
   # wait 20s
@@ -23,7 +23,7 @@ en:
     - The image is private, and you deployed without `--with-registry-auth`, or that login has expired.
     - You built the image on one machine, and haven't pushed it.
     - The name or tag is misspelt, the registry can't be reached or limits your pulls, or the disk is full.
-  first: Pull it on the node that rejected the task, to get the reason. From Docker 29.7, the task reports that reason in place of `No such image`.
+  first: On the node that rejected the task, Docker's log has the reason. From Docker 29.7, the task reports that reason in place of `No such image`.
   fix: Use a tag that's in a registry. For a private one, run `docker login`, and deploy with `--with-registry-auth`. Logging in on the workers doesn't help.
 zh-CN:
   title: 节点拉取不到镜像
@@ -31,7 +31,7 @@ zh-CN:
     - 镜像是私有的，部署时没加 `--with-registry-auth`，或者当时的登录凭据已过期。
     - 镜像只在一台机器上构建过，还没有推送。
     - 名称或标签写错了、镜像仓库连不上或限流了，或者磁盘满了。
-  first: 在拒绝任务的节点上手动拉取，就能看到具体原因。从 Docker 29.7 起，任务会直接报告这个原因，而不是 `No such image`。
+  first: 在拒绝任务的节点上，Docker 的日志里有具体原因。从 Docker 29.7 起，任务会直接报告这个原因，而不是 `No such image`。
   fix: 使用镜像仓库里确实存在的标签。私有仓库要先 `docker login`，再带上 `--with-registry-auth` 部署。在工作节点上登录没有用。
 ---
 id: no-digest
@@ -50,7 +50,7 @@ setup: |
   mgr1$ docker pull -q nginx && docker tag nginx 127.0.0.1:5000/web:1
   mgr1$ docker stack deploy -d -c compose.yaml shop
 probe: mgr1$ docker stack deploy -d -c compose.yaml shop
-first: mgr1$ docker pull 127.0.0.1:5000/web:1
+first: mgr1$ curl -i http://127.0.0.1:5000/v2/web/tags/list
 fix: |
   mgr1$ docker push -q 127.0.0.1:5000/web:1
 en:
@@ -58,14 +58,14 @@ en:
   causes:
     - The image only exists on this machine, or its name is misspelt.
     - The registry needs a login, or can't be reached.
-  first: A pull tells you why. The message is only a warning, but nodes without the image will reject their tasks.
+  first: Ask your registry for the image's tags. 404 means that it doesn't have the image, and 401 that it needs a login. The message is only a warning, but nodes without the image will reject their tasks.
   fix: If the registry needs a login, deploy with `--with-registry-auth`. Only push if the tag is missing there, because a push replaces it.
 zh-CN:
   title: 管理节点在镜像仓库里查不到镜像
   causes:
     - 镜像只存在于本机，或者名称写错了。
     - 镜像仓库需要登录，或者连不上。
-  first: 手动拉取就能看到原因。这只是警告，但没有该镜像的节点会拒绝任务。
+  first: 向镜像仓库查询这个镜像的标签：404 表示没有这个镜像，401 表示需要登录。这条报错只是警告，但没有该镜像的节点会拒绝任务。
   fix: 镜像仓库需要登录的话，部署时加上 `--with-registry-auth`。推送会覆盖同名标签，所以只在仓库里没有它时才推送。
 ---
 id: insecure-registry

@@ -33,14 +33,15 @@ cases:
     see: swarm-error
   - en: It says `inactive` and lists no files, and you want a new swarm.
     zh-CN: 显示 `inactive`，没有列出任何文件，你想新建一个集群。
-    steps:
+    checks:
       - en: Make sure that no swarm has left its data here, because a failed `init` or `join` would erase it.
         zh-CN: 确认本机没有遗留的集群数据，因为 `init` 或 `join` 失败时会把它清空。
-        check: mgr1$ files=$(ls -A "$(docker info -f '{{.DockerRootDir}}')/swarm") && echo "${files:-empty}"
-        shows: empty
-      - en: Create the swarm.
-        zh-CN: 创建集群。
-        run: mgr1$ docker swarm init
+        run: |
+          mgr1$ echo "files: $(ls -A "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | wc -l)"
+        shows: 'files: 0'
+    advice:
+      en: The machine is free for a new swarm, which `docker swarm init` creates.
+      zh-CN: 这台机器可以用来新建集群，命令是 `docker swarm init`。
 ---
 id: already-in-a-swarm
 messages: |
@@ -54,6 +55,8 @@ setup: |
   wrk1$ docker swarm init
 probe: wrk1$ docker swarm join --token $TOKEN mgr1:2377
 first: wrk1$ docker info | grep -E 'Swarm:|Is Manager|Nodes:'; ls "$(docker info -f '{{.DockerRootDir}}')/swarm"
+fix: |
+  wrk1$ docker swarm leave --force
 en:
   title: The machine is in a swarm already
   causes:
@@ -80,58 +83,56 @@ cases:
   - en: It's the only node of a swarm that you don't need.
     zh-CN: 它自己成了一个集群，而你不需要这个集群。
     example: true
-    steps:
+    checks:
       - en: Make sure that no other node depends on it.
         zh-CN: 确认没有其他节点依赖它。
-        check: |
+        run: |
           wrk1$ docker info --format 'nodes: {{.Swarm.Nodes}}'
         shows: 'nodes: 1'
       - en: Make sure that the swarm has no services, secrets or configs. If it has, move them to the other swarm first.
         zh-CN: 确认集群里没有服务、secret 和 config。如果有，先把它们迁到另一个集群。
-        check: |
+        run: |
           wrk1$ echo "objects: $({ docker service ls -q; docker secret ls -q; docker config ls -q; } 2>&1 | wc -l)"
         shows: 'objects: 0'
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: wrk1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Leave.
-        zh-CN: 退出集群。
-        warning:
-          en: This erases the whole swarm, including its overlay networks and join tokens.
-          zh-CN: 这会清空整个集群，包括它的覆盖网络和加入令牌。
-        run: wrk1$ docker swarm leave --force
+    advice:
+      en: A machine can only join another swarm once it has given up its own. Keep a private copy of Docker's `swarm` folder before you decide.
+      zh-CN: 机器要先放弃自己的集群，才能加入另一个。做决定之前，先复制一份 `swarm` 目录，副本不要外泄。
+    warning:
+      en: When the last manager leaves, Docker erases the whole swarm, including its overlay networks and join tokens.
+      zh-CN: 最后一个管理节点退出时，Docker 会清空整个集群，包括它的覆盖网络和加入令牌。
+    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
+    lesson: quick-start-swarm/leave
   - en: It says `pending`, because a join has timed out.
     zh-CN: 上一次加入超时了，现在显示 `pending`。
-    steps:
+    checks:
       - en: Make sure that it has never finished joining. A manager without a quorum says `pending` too.
         zh-CN: 确认它从未完成加入。达不到法定人数的管理节点也会显示 `pending`。
-        check: wrk1$ grep -o 'JoinInProgress[^,}]*' "$(docker info -f '{{.DockerRootDir}}')/swarm/docker-state.json"
+        run: wrk1$ grep -o 'JoinInProgress[^,}]*' "$(docker info -f '{{.DockerRootDir}}')/swarm/docker-state.json"
         shows: 'true'
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: wrk1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Cancel the join.
-        zh-CN: 取消这次加入。
-        warning:
-          en: This deletes what the unfinished join has stored.
-          zh-CN: 这会删除这次未完成的加入所保存的数据。
-        run: wrk1$ docker swarm leave
+    advice:
+      en: If the address was right, the node joins by itself once it can reach the manager. Otherwise, Docker keeps trying until the node leaves.
+      zh-CN: 如果地址没写错，一旦连得上管理节点，它就会自动加入。否则 Docker 会一直重试，直到节点退出。
+    warning:
+      en: Leaving deletes everything in Docker's `swarm` folder.
+      zh-CN: 退出会清空 `swarm` 目录。
+    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
+    lesson: quick-start-swarm/leave
   - en: It's a worker in another swarm.
     zh-CN: 它是另一个集群的工作节点。
-    steps:
-      - en: Read the node's role from its certificate.
-        zh-CN: 从证书里查看节点的角色。
-        check: wrk1$ openssl x509 -noout -subject -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
-        shows: swarm-worker
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: wrk1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Leave.
-        zh-CN: 退出集群。
-        warning:
-          en: This deletes the node's identity and its tasks' containers. Named volumes stay on its disk, so a database stops, or starts empty on another node.
-          zh-CN: 这会删除节点的身份和它上面的任务容器。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
-        run: wrk1$ docker swarm leave
+    checks:
+      - en: Make sure that the node holds no manager's data.
+        zh-CN: 确认节点上没有管理节点的数据。
+        run: |
+          wrk1$ ls -R "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | grep -E '\.wal$|^ls:' || echo no Raft log
+        shows: no Raft log
+    advice:
+      en: A machine can only be in one swarm. Find out on the other swarm's manager which tasks depend on this node.
+      zh-CN: 一台机器只能属于一个集群。先到那个集群的管理节点上，查清哪些任务依赖这个节点。
+    warning:
+      en: Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
+      zh-CN: 退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
+    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
+    lesson: quick-start-swarm/leave
 ---
 id: advertise-address
 messages: |
@@ -147,6 +148,8 @@ source: https://github.com/appcelerator-archive/amp/issues/348
 cluster: { machines: { mgr1: { host: 11, public: 203.0.113.11 } } }
 probe: mgr1$ docker swarm init
 first: mgr1$ ip -brief address
+fix: |
+  mgr1$ docker swarm init --advertise-addr eth1
 retry: mgr1$ docker node ls
 en:
   title: Docker doesn't know which address to advertise
@@ -171,14 +174,15 @@ cases:
   - en: You're creating a new swarm.
     zh-CN: 你要新建一个集群。
     example: true
-    steps:
+    checks:
       - en: Make sure that no swarm has left its data here, because a failed `init` or `join` would erase it.
         zh-CN: 确认本机没有遗留的集群数据，因为 `init` 或 `join` 失败时会把它清空。
-        check: mgr1$ files=$(ls -A "$(docker info -f '{{.DockerRootDir}}')/swarm") && echo "${files:-empty}"
-        shows: empty
-      - en: Create it with the address that you found.
-        zh-CN: 用刚才找到的地址创建集群。
-        run: mgr1$ docker swarm init --advertise-addr eth1
+        run: |
+          mgr1$ echo "files: $(ls -A "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | wc -l)"
+        shows: 'files: 0'
+    advice:
+      en: Give `--advertise-addr` the address that you found.
+      zh-CN: 把刚才找到的地址传给 `--advertise-addr`。
 ---
 id: join-timeout
 messages: |
@@ -319,7 +323,7 @@ setup: |
   mgr1$ docker swarm init
   wrk1$ timedatectl set-ntp false; date -s '2 days ago'
 probe: wrk1$ docker swarm join --token {{worker-token}} mgr1:2377
-first: wrk1$ date -u; ssh mgr1 date -u
+first: wrk1$ date -u
 fix: |
   wrk1$ timedatectl set-ntp true
   # wait 5s
@@ -328,14 +332,14 @@ en:
   causes:
     - The machines' clocks disagree, so a new certificate seems to come from the future.
     - If the message names a registry, its certificate may really have expired.
-  first: Compare the clocks in UTC.
+  first: Run this on the manager too, and compare the times.
   fix: Synchronize the clocks on all machines, and try again. A new token won't help.
 zh-CN:
   title: 按本机时间，证书不在有效期内
   causes:
     - 机器之间的时钟不一致，刚签发的证书看起来还没生效。
     - 如果报错里提到的是镜像仓库，也可能是它的证书真的过期了。
-  first: 用 UTC 比较两边的时间。
+  first: 在管理节点上也执行一次，比较两边的时间。
   fix: 同步所有机器的时钟后再试。换令牌没有用。
 cases:
   - en: 'The clocks are right, and the message names `swarm-node.crt` or another node:'

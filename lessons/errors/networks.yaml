@@ -54,6 +54,8 @@ setup: |
   mgr1$ docker network create proxy
 probe: mgr1$ docker stack deploy -d -c compose.yaml shop
 first: mgr1$ docker network ls
+fix: |
+  mgr1$ docker network rm proxy && docker network create --driver overlay proxy
 en:
   title: The network only exists on one machine
   causes:
@@ -72,25 +74,24 @@ cases:
   - en: No container is using the old network.
     zh-CN: 已经没有容器在用旧网络。
     example: true
-    steps:
+    checks:
       - en: Make sure of that, including stopped containers.
         zh-CN: 先确认这一点，已停止的容器也算。
-        check: |
+        run: |
           mgr1$ echo "containers: $(docker ps -aq --filter network=proxy 2>&1 | wc -l)"
         shows: 'containers: 0'
       - en: Make sure that it only exists on this machine.
         zh-CN: 确认它只存在于本机。
-        check: mgr1$ docker network inspect --format '{{.Scope}}' proxy
+        run: mgr1$ docker network inspect --format '{{.Scope}}' proxy
         shows: local
-      - en: Save the network's settings.
-        zh-CN: 保存网络的设置。
-        backup: mgr1$ docker network inspect proxy > proxy-$(date +%s).json
-      - en: Replace it.
-        zh-CN: 替换网络。
-        warning:
-          en: This deletes the network's subnet and options.
-          zh-CN: 这会删除网络原有的子网和选项。
-        run: mgr1$ docker network rm proxy && docker network create --driver overlay proxy
+    advice:
+      en: An overlay network with another name needs no other change to the machine. The old name is only free once the old network is gone.
+      zh-CN: 给覆盖网络换个名称，机器上的其他东西就都不用动。想沿用原来的名称，就得等旧网络不存在了才行。
+    warning:
+      en: Removing a network deletes its subnet and options.
+      zh-CN: 删除网络后，它原有的子网和选项都会丢失。
+    guide: https://docs.docker.com/reference/cli/docker/network/rm/
+    lesson: deep-dive-networks/overlay
 ---
 id: not-attachable
 messages: |
@@ -110,13 +111,13 @@ en:
   causes:
     - '`docker run` or `docker compose up` uses an overlay network that was created without `--attachable`.'
   first: '`false` means that standalone containers can''t join.'
-  fix: 'You can''t change a network, so create an attachable one beside it. Connect the services that your container needs with `--network-add`, which restarts their tasks. In a stack file, write `attachable: true`.'
+  fix: 'You can''t change a network, so create an attachable one beside it. Connect the services that your container needs with `--network-add`, which replaces their tasks. The new ones get empty anonymous volumes. In a stack file, write `attachable: true`.'
 zh-CN:
   title: 这个网络只允许服务接入
   causes:
     - '`docker run` 或 `docker compose up` 要用的覆盖网络，创建时没加 `--attachable`。'
   first: '`false` 表示独立容器不能接入。'
-  fix: '网络创建后不能修改，所以另建一个允许接入的网络，再用 `--network-add` 把容器要访问的服务接进来（它们的任务会重启）。在 stack 文件里写 `attachable: true`。'
+  fix: '网络创建后不能修改，所以另建一个允许接入的网络，再用 `--network-add` 把容器要访问的服务接进来（它们的任务会被替换，新任务的匿名卷是空的）。在 stack 文件里写 `attachable: true`。'
 ---
 id: attach-timeout
 messages: |
@@ -193,7 +194,7 @@ en:
     - If tasks are rejected, their node has a local or leftover network in the overlay network's range.
     - If Docker finds no pool at all, old networks or a VPN's routes have taken them all.
   first: Compare the subnets on the node that reports the error.
-  fix: Choose another subnet. Only remove a network if `docker ps -a --filter network=NAME` lists nothing, because stopped containers can't start without it. Keep the swarm's address pool apart from those in `daemon.json`.
+  fix: Choose another subnet. Don't remove a network just because it looks unused. Stopped containers can't start without it, and `docker ps -a --filter network=NAME` lists them. Keep the swarm's address pool apart from those in `daemon.json`.
 zh-CN:
   title: 两个网络的子网重叠了
   causes:
@@ -201,7 +202,7 @@ zh-CN:
     - 如果是任务被拒绝，说明节点上有本地网络或残留网络占用了覆盖网络的网段。
     - 如果完全找不到可用的地址池，说明它们都被旧网络或 VPN 的路由占满了。
   first: 在报错的节点上比较各个网络的子网。
-  fix: 换一个子网。只有 `docker ps -a --filter network=NAME` 查不到容器时才能删除网络，否则已停止的容器会启动不了。集群的地址池不要和 `daemon.json` 里的地址池重叠。
+  fix: 换一个子网。不要因为网络看起来没人用就删除它：已停止的容器没有它就启动不了，用 `docker ps -a --filter network=NAME` 可以查到这些容器。集群的地址池不要和 `daemon.json` 里的地址池重叠。
 ---
 id: no-available-ip
 messages: |
@@ -254,7 +255,7 @@ en:
     - '`Address already in use`: an old endpoint still has the task''s IP address. Most reports are about Docker 17.06 and earlier.'
     - '`operation not supported`: the kernel has no `vxlan` module.'
   first: Run this on the task's node. Docker keeps working interfaces in other namespaces, so a `vx-…` here is a leftover.
-  fix: Remove a leftover `vx-…` with `ip link delete`, or install your kernel's extra modules. A reboot clears leftovers too, but stops the node's tasks. Local volumes don't move, so a database would start empty on another node. Only reboot a manager if the others keep their quorum, and you have any unlock key.
+  fix: For a missing module, install your kernel's extra modules. A leftover `vx-…` stays until `ip link delete` or a reboot clears it. A reboot stops the node's tasks, and their replacements get empty anonymous volumes. Local volumes don't move, so a database would start empty on another node. Only reboot a manager if the others keep their quorum, and you have any unlock key.
 zh-CN:
   title: 节点无法建立本机的覆盖网络
   causes:
@@ -262,7 +263,7 @@ zh-CN:
     - '`Address already in use`：旧的端点还占着任务的 IP 地址，多见于 Docker 17.06 及更早的版本。'
     - '`operation not supported`：内核缺少 `vxlan` 模块。'
   first: 在任务所在的节点上执行。正常的接口位于别的命名空间，所以这里出现的 `vx-…` 就是残留。
-  fix: 用 `ip link delete` 删除残留的 `vx-…` 接口，或者安装内核的附加模块包。重启机器也能清除残留，但节点上的任务会停止。本地卷不会跟着迁移，数据库到了别的节点上会是空的。重启管理节点前，要确认其余节点仍够法定人数，开启了自动锁定还要备好密钥。
+  fix: 缺少模块时，安装内核的附加模块包。残留的 `vx-…` 接口不会自己消失，`ip link delete` 或重启机器才能清除。重启会停止节点上的任务，新任务的匿名卷是空的。本地卷不会跟着迁移，数据库到了别的节点上会是空的。重启管理节点前，要确认其余节点仍够法定人数，开启了自动锁定还要备好密钥。
 ---
 id: port-in-use
 messages: |
@@ -273,6 +274,8 @@ setup: |
   mgr1$ docker service create -d --name old -p 80:80 nginx
 probe: mgr1$ docker service create -d --name web -p 80:80 nginx
 first: mgr1$ docker service ls
+fix: |
+  mgr1$ docker service update -d --publish-rm target=80 old
 en:
   title: Another service has published the port
   causes:
@@ -291,20 +294,17 @@ cases:
   - en: The other service no longer needs the port.
     zh-CN: 那个服务已经不需要这个端口了。
     example: true
-    steps:
-      - en: Look up the port after the arrow. If yours is another one, such as 8080, expect that here, and use it as the `target` below.
-        zh-CN: 查看箭头后面的端口。如果你的不一样（例如 8080），这里就以它为准，下面的 `target` 也要换成它。
-        check: mgr1$ docker service ls --filter name=old --format '{{.Name}} {{.Ports}}' | grep '^old '
+    checks:
+      - en: Look up the port after the arrow. If yours is another one, such as 8080, expect that here.
+        zh-CN: 查看箭头后面的端口。如果你的不一样（例如 8080），这里就以它为准。
+        run: mgr1$ docker service ls --filter name=old --format '{{.Name}} {{.Ports}}' | grep '^old '
         shows: '*:80->80/tcp'
-      - en: Save the service's settings.
-        zh-CN: 保存服务的设置。
-        backup: mgr1$ docker service inspect old > old-$(date +%s).json
-      - en: Remove it by that port. `--publish-rm` takes the container's port, and silently does nothing with the published one.
-        zh-CN: 按这个端口来移除。`--publish-rm` 认的是容器里的端口，写成发布的端口不会报错，但也不起作用。
-        warning:
-          en: This closes every published port that leads to that target.
-          zh-CN: 所有通往这个目标端口的发布端口都会关闭。
-        run: mgr1$ docker service update -d --publish-rm target=80 old
+    advice:
+      en: '`--publish-rm` takes the container''s port as its `target`, and silently does nothing with the published one.'
+      zh-CN: '`--publish-rm` 的 `target` 认的是容器里的端口，写成发布的端口不会报错，但也不起作用。'
+    warning:
+      en: It closes every published port that leads to that target.
+      zh-CN: 所有通往这个目标端口的发布端口都会关闭。
 ---
 id: port-allocated
 messages: |
@@ -329,14 +329,14 @@ en:
     - A standalone container or another program is listening there, which the scheduler doesn't know.
     - A service has published the port through the routing mesh, so it's taken on every node.
   first: On that node, `dockerd` stands for the swarm. `docker-proxy` stands for a container, or from Docker 29.8 also for a service.
-  fix: If it's an old copy of the same app, stop it first, because two databases on one volume can corrupt it. Stopping deletes a container that has `--rm`. Otherwise, choose another port.
+  fix: If it's an old copy of the same app, stop it first, because two databases on one volume can corrupt it. Stopping deletes a container that has `--rm`. Otherwise, you can choose another port. That moves it on every node, so the old port also closes where it has been working.
 zh-CN:
   title: 端口被本机的其他程序占用
   causes:
     - 有独立容器或其他程序在监听这个端口，而调度器并不知情。
     - 有服务通过路由网格发布了这个端口，所以每个节点上它都被占用。
   first: 在该节点上查看：`dockerd` 代表集群本身；`docker-proxy` 代表某个容器，从 Docker 29.8 起也可能是服务。
-  fix: 如果占用端口的是同一个应用的旧实例，先停掉它，两个数据库共用一个卷会损坏数据（带 `--rm` 的容器一停止就会被删除）。否则换一个端口。
+  fix: 如果占用端口的是同一个应用的旧实例，先停掉它，两个数据库共用一个卷会损坏数据（带 `--rm` 的容器一停止就会被删除）。否则可以换一个端口，但所有节点都会跟着换，原本正常的节点上，旧端口也会关闭。
 ---
 id: dnsrr-with-ingress
 messages: |

@@ -13,6 +13,10 @@ setup: |
   mgr1$ timedatectl set-ntp true
 probe: mgr1$ docker info | grep 'Swarm:'
 first: mgr1$ docker info | grep -A 2 'Swarm:'; ls "$(docker info -f '{{.DockerRootDir}}')/swarm"
+fix: |
+  mgr1$ systemctl restart docker
+  # wait 10s
+  mgr1$ echo {{unlock-key}} | docker swarm unlock
 works: 'Swarm: active'
 en:
   title: Docker is running, but its swarm node isn't
@@ -49,27 +53,17 @@ cases:
   - en: '`--force-new-cluster` has failed, or you''ve since corrected the clock or the address.'
     zh-CN: '`--force-new-cluster` 执行失败了，或者你已经改正了时钟或地址。'
     example: true
-    steps:
+    checks:
       - en: Make sure that the node isn't running, so that a restart can't cost you the quorum.
         zh-CN: 确认节点确实没在运行，这样重启才不会影响法定人数。
-        check: mgr1$ docker info --format '{{if .Swarm.NodeID}}running{{else}}stopped{{end}}'
+        run: mgr1$ docker info --format '{{if .Swarm.NodeID}}running{{else}}stopped{{end}}'
         shows: stopped
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: mgr1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Restart Docker, which only tries to start the node once.
-        zh-CN: 重启 Docker。它只在启动时尝试启动节点。
-        warning:
-          en: This stops all containers on the machine. Standalone ones only come back if they have a restart policy.
-          zh-CN: 这会停止本机的所有容器。独立容器只有设置了重启策略才会再启动。
-        run: |
-          mgr1$ systemctl restart docker
-          # wait 10s
-          mgr1$ docker info | grep 'Swarm:'
-      - en: With autolock, enter the key that you had before.
-        zh-CN: 如果开启了自动锁定，输入原来的解锁密钥。
-        each: locked
-        run: mgr1$ echo {{unlock-key}} | docker swarm unlock
+    advice:
+      en: Docker only tries to start the node once, so it needs a restart. Keep a private copy of Docker's `swarm` folder first. With autolock, you then need the key that you had before.
+      zh-CN: Docker 只在启动时尝试启动节点，所以需要重启一次。重启前先复制一份 `swarm` 目录，副本不要外泄。开启了自动锁定的话，重启后还要输入原来的解锁密钥。
+    warning:
+      en: A restart stops all containers on the machine. Tasks come back with empty anonymous volumes, and standalone containers only if they have a restart policy.
+      zh-CN: 重启会停止本机的所有容器。新任务的匿名卷是空的，独立容器只有设置了重启策略才会再启动。
 ---
 id: no-leader
 messages: |
@@ -93,14 +87,14 @@ en:
     - At least half of the managers are down or cut off. With two managers, losing one is enough.
     - Old managers were switched off without being demoted, so they still count.
   first: More than half of these managers must be running and reach each other on port 2377.
-  fix: Don't let any manager leave the swarm. Bring the missing ones back, or restore each from its own backup at its old address. With autolock, that's the only way, because `--force-new-cluster` fails. If you've lost the unlock key, don't restart a manager that's still unlocked.
+  fix: Don't let any manager leave the swarm. Bring the missing ones back with the data that they have. If you've lost the unlock key, don't restart a manager that's still unlocked.
 zh-CN:
   title: 管理节点达不到法定人数
   causes:
     - 至少一半的管理节点宕机或失联。只有两个管理节点时，坏一个就会这样。
     - 旧的管理节点没有降级就下线了，仍然被计算在内。
   first: 这些管理节点必须有一半以上在运行，并且能通过 2377 端口互相访问。
-  fix: 不要让任何管理节点退出集群。先设法让缺席的管理节点重新上线，或者用它们各自的备份在原地址上恢复。开启了自动锁定时只有这一条路，因为 `--force-new-cluster` 会失败。如果解锁密钥丢了，千万不要重启还没锁定的管理节点。
+  fix: 不要让任何管理节点退出集群。先设法让缺席的管理节点带着现有的数据重新上线。如果解锁密钥丢了，千万不要重启还没锁定的管理节点。
 cases:
   - en: 'On another manager, `docker info` says `locked`:'
     zh-CN: 有管理节点的 `docker info` 显示 `locked`：
@@ -110,29 +104,40 @@ cases:
     see: swarm-error
   - en: The other managers are lost for good, and autolock is off.
     zh-CN: 其他管理节点确实恢复不了，而且没有开启自动锁定。
-    steps:
+    checks:
       - en: On a survivor, make sure that the manager is running, and still has no leader.
         zh-CN: 在幸存的节点上，确认管理节点在运行，而且仍然没有领导者。
-        check: mgr1$ docker node ls
+        run: mgr1$ docker node ls
         shows: does not have a leader
-      - en: Make sure that autolock is off. With it, the line has `ENCRYPTED`, and the command below only stops your last manager.
-        zh-CN: 确认没有开启自动锁定。开启时这一行会带有 `ENCRYPTED`，下面的命令只会把最后一个管理节点也停掉。
-        check: mgr1$ head -n 1 "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.key"
+      - en: Make sure that autolock is off. With it, the line has `ENCRYPTED`.
+        zh-CN: 确认没有开启自动锁定。开启时这一行会带有 `ENCRYPTED`。
+        run: mgr1$ head -n 1 "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.key"
         shows: BEGIN PRIVATE KEY
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: mgr1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Make it the only manager, at the address that it has now. If you'd set `--listen-addr` or `--data-path-addr`, add them again. Services, secrets and workers are kept.
-        zh-CN: 让它沿用现在的地址，成为唯一的管理节点。原来设置过 `--listen-addr` 或 `--data-path-addr` 的话，也要带上。服务、secret 和工作节点都会保留。
-        warning:
-          en: This drops all other managers, and any changes that this one had missed. Its containers restart. Never start the others again with their old data, or they can form a second swarm. If the command fails, restart Docker before you do anything else.
-          zh-CN: 这会剔除其他所有管理节点，本节点没同步到的修改也会丢失，本机的容器会重启。其他管理节点不能再带着旧数据启动，否则可能形成第二个集群。命令失败时，先重启 Docker，再做别的。
-        run: |
-          mgr1$ docker swarm init --force-new-cluster --advertise-addr $(docker info --format '{{.Swarm.NodeAddr}}')
-          # wait 30s
-          mgr1$ docker node ls
-  - en: 'You have a leader again, and want a former manager back. The steps are the same as for:'
-    zh-CN: 领导者已经恢复，想把原来的管理节点加回来。步骤与这一条相同：
+    advice:
+      en: Docker's last resort, `--force-new-cluster`, makes one survivor the only manager, and keeps its services, secrets and workers. On a machine with several addresses, it needs the manager's present one as `--advertise-addr`. Keep a private copy of Docker's `swarm` folder before you decide.
+      zh-CN: Docker 的最后手段是 `--force-new-cluster`，它让一个幸存者成为唯一的管理节点，其中的服务、secret 和工作节点都会保留。机器有多个地址时，要用 `--advertise-addr` 指定它现在的地址。做决定之前，先复制一份 `swarm` 目录，副本不要外泄。
+    warning:
+      en: That drops all other managers, and any changes that the survivor had missed. Its containers restart. If the others ever start with their old data, they can form a second swarm. A failed attempt stops the survivor until Docker restarts.
+      zh-CN: 这会剔除其他所有管理节点，幸存者没同步到的修改也会丢失，它上面的容器会重启。其他管理节点一旦带着旧数据启动，就可能形成第二个集群。操作失败时，幸存者会一直停着，直到重启 Docker。
+    guide: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-losing-the-quorum
+    lesson: deep-dive-backup/force
+  - en: The other managers are lost for good, and autolock is on.
+    zh-CN: 其他管理节点确实恢复不了，而且开启了自动锁定。
+    checks:
+      - en: Make sure that the survivor is running and unlocked. It has the newest copy of your swarm.
+        zh-CN: 确认幸存的管理节点在运行，而且已经解锁。最新的集群数据在它那里。
+        run: mgr1$ docker node ls
+        shows: does not have a leader
+    advice:
+      en: '`--force-new-cluster` fails with autolock, although Docker''s guide doesn''t say so. A quorum then needs the lost managers'' own backups, at their old addresses. Keep a private copy of the survivor''s `swarm` folder, and try any rescue on copies of the machines first.'
+      zh-CN: 开启自动锁定后，`--force-new-cluster` 会失败，Docker 的指南没有提到这一点。这时要凑够法定人数，只能靠丢失的管理节点各自的备份和原来的地址。先把幸存者的 `swarm` 目录复制一份，副本不要外泄。任何抢救办法都先在机器的副本上试。
+    warning:
+      en: 'Managers from old backups can outvote the survivor. Every newer service and secret then disappears, and the workers stop those containers. That can happen whenever they have a majority without it: if it''s locked, stopped or cut off, or if several of them start together.'
+      zh-CN: 从旧备份恢复的管理节点可能在选举中压过幸存者。那样，备份之后创建的服务和 secret 会全部消失，工作节点也会停掉相应的容器。只要它们不靠幸存者就能凑够多数，就有这个风险，例如幸存者被锁定、停止或失联，或者它们几个同时启动。
+    guide: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-disaster
+    lesson: deep-dive-backup/force
+  - en: 'You have a leader again, and want a former manager back. The checks and risks are the same as for:'
+    zh-CN: 领导者已经恢复，想把原来的管理节点加回来。要做的检查和风险与这一条相同：
     see: damaged-raft-log
 ---
 id: deadline-exceeded
@@ -216,13 +221,19 @@ source: https://github.com/moby/moby/issues/27651
 cluster: { managers: 1, workers: 1 }
 probe: mgr1$ docker node rm wrk1
 first: mgr1$ docker node ls
+fix: |
+  mgr1$ docker node update --availability drain wrk1
+  # wait 20s
+  wrk1$ docker swarm leave
+  # until nodes.wrk1.state == 'down'
+  mgr1$ docker node rm wrk1
 retry: mgr1$ docker node ls
 en:
   title: The node can't be removed yet
   causes:
     - The node is still connected, or it's still a manager.
     - If its name is ambiguous, the machine has joined twice, and its old entry is still there.
-  first: You can remove a node that's `Down` and has no manager status.
+  first: Docker only removes a node that's `Down` and has no manager status.
   fix: If two nodes have the same name, use the ID of the one that's `Down`.
 zh-CN:
   title: 节点暂时不能删除
@@ -238,49 +249,36 @@ cases:
   - en: It's a worker that's still running.
     zh-CN: 它是仍在运行的工作节点。
     example: true
-    steps:
-      - en: Read the node's role from its certificate.
-        zh-CN: 从证书里查看节点的角色。
-        check: wrk1$ openssl x509 -noout -subject -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
-        shows: swarm-worker
-      - en: Save the node's labels.
-        zh-CN: 保存节点的标签。
-        backup: mgr1$ docker node inspect wrk1 > wrk1-$(date +%s).json
-      - en: Move its tasks away, and check that your services are running elsewhere.
-        zh-CN: 把任务迁走，并确认服务已经在别的节点上运行。
-        warning:
-          en: Local volumes don't move, so a database would start empty on another node. Copy its data first. Services that are tied to this node stop, and so can those whose last deploy failed.
-          zh-CN: 本地卷不会跟着迁移，数据库到了别的节点上会是空的。先把数据复制过去。限定在这个节点上的服务会中断，上次部署失败的服务也可能中断。
+    checks:
+      - en: Make sure that the node holds no manager's data.
+        zh-CN: 确认节点上没有管理节点的数据。
         run: |
-          mgr1$ docker node update --availability drain wrk1
-          # wait 20s
-          mgr1$ docker service ls
-      - en: Let it leave, and remove it.
-        zh-CN: 让它退出集群，再删除节点。
-        warning:
-          en: This deletes the node's identity, its labels and its tasks' logs.
-          zh-CN: 这会删除节点的身份、标签，以及它上面的任务日志。
-        run: |
-          wrk1$ docker swarm leave
-          # until nodes.wrk1.state == 'down'
-          mgr1$ docker node rm wrk1
+          wrk1$ ls -R "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | grep -E '\.wal$|^ls:' || echo no Raft log
+        shows: no Raft log
+    advice:
+      en: A worker is `Down` once it has left the swarm. Before that, note its labels, and find out which data only exists on its disk.
+      zh-CN: 工作节点退出集群后才会变成 `Down`。在此之前，先记下它的标签，并查清哪些数据只存在于它的磁盘上。
+    warning:
+      en: Removing a node deletes its labels and its tasks' logs. Local volumes don't move, so a database would start empty on another node. Services that are tied to this node stop, and so can those whose last deploy failed.
+      zh-CN: 删除节点后，它的标签和任务日志都会丢失。本地卷不会跟着迁移，数据库到了别的节点上会是空的。限定在这个节点上的服务会中断，上次部署失败的服务也可能中断。
+    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
+    lesson: quick-start-swarm/leave
   - en: It's a manager that's down for good.
     zh-CN: 它是已经彻底下线的管理节点。
-    steps:
+    checks:
       - en: On a working manager, make sure that the node is down.
         zh-CN: 在正常的管理节点上，确认它确实下线了。
-        check: |
+        run: |
           mgr1$ docker node inspect --format 'state: {{.Status.State}}' mgr3
         shows: 'state: down'
-      - en: Save the node's labels.
-        zh-CN: 保存节点的标签。
-        backup: mgr1$ docker node inspect mgr3 > mgr3-$(date +%s).json
-      - en: Demote it, and remove it. After `--force-new-cluster`, demoting fails, which doesn't matter.
-        zh-CN: 先降级，再删除。执行过 `--force-new-cluster` 的话降级会报错，不用管它。
-        warning:
-          en: This deletes the node's labels, and the machine can only come back as a new node.
-          zh-CN: 这会删除节点的标签，这台机器以后只能作为新节点加入。
-        run: mgr1$ docker node demote mgr3; sleep 10; docker node rm mgr3
+    advice:
+      en: A manager counts towards the quorum until it's demoted, and Docker only removes it after that. Note its labels first. After `--force-new-cluster`, demoting fails, which doesn't matter.
+      zh-CN: 管理节点降级之前一直计入法定人数，降级之后 Docker 才允许删除。先记下它的标签。执行过 `--force-new-cluster` 的话降级会报错，不用管它。
+    warning:
+      en: Removing a node deletes its labels, and the machine can only come back as a new node.
+      zh-CN: 删除节点后，它的标签会丢失，这台机器以后只能作为新节点加入。
+    guide: https://docs.docker.com/engine/swarm/admin_guide/#forcibly-remove-a-node
+    lesson: deep-dive-managers/three
 ---
 id: manager-cannot-leave
 messages: |
@@ -293,6 +291,10 @@ source: https://github.com/moby/swarmkit/issues/1180
 cluster: { managers: 2, workers: 0 }
 probe: mgr2$ docker swarm leave
 first: mgr1$ docker node ls
+fix: |
+  mgr1$ docker node demote mgr2
+  # wait 15s
+  mgr2$ docker swarm leave
 retry: mgr1$ docker node ls
 en:
   title: The swarm still needs this manager
@@ -300,20 +302,20 @@ en:
     - A manager that leaves still counts towards the quorum, so Docker stops you.
     - It's the last manager, or too few of the others are reachable.
   first: Count the managers that would still be reachable without it.
-  fix: 'Demote it before it leaves. If it''s the last one, promote another node first. Don''t add `--force`: the manager would still count, so the others can lose their quorum, and the last manager erases the swarm.'
+  fix: 'Only a worker can go without harming the quorum, and the swarm always needs a manager. Don''t add `--force`: the manager would still count, so the others can lose their quorum, and the last manager erases the swarm.'
 zh-CN:
   title: 集群还需要这个管理节点
   causes:
     - 管理节点直接退出后仍会计入法定人数，所以 Docker 拦住了你。
     - 它是最后一个管理节点，或者其余可达的管理节点太少。
   first: 数一数除它之外还有几个可达的管理节点。
-  fix: 先降级，再退出。如果它是最后一个，先提升别的节点。不要加 `--force`：这个节点仍会计入法定人数，其余管理节点可能因此失去法定人数；如果是最后一个，整个集群都会被清空。
+  fix: 只有工作节点退出才不影响法定人数，而且集群至少要有一个管理节点。不要加 `--force`：这个节点仍会计入法定人数，其余管理节点可能因此失去法定人数；如果是最后一个，整个集群都会被清空。
 cases:
   - en: 'The swarm has no leader:'
     zh-CN: 集群没有领导者：
     see: no-leader
-  - en: 'Another manager is `Unreachable`, and you have to remove that one first:'
-    zh-CN: 另一个管理节点是 `Unreachable`，要先删除它：
+  - en: 'Another manager is `Unreachable`, and still counts towards the quorum:'
+    zh-CN: 另一个管理节点是 `Unreachable`，却仍然计入法定人数：
     see: cannot-remove-node
   - en: 'It''s the only node, and you want to give up the swarm:'
     zh-CN: 它是唯一的节点，而你打算放弃这个集群：
@@ -321,32 +323,19 @@ cases:
   - en: The swarm should go on without this manager.
     zh-CN: 这个管理节点要退出，集群继续运行。
     example: true
-    steps:
+    checks:
       - en: On a manager that stays, make sure that all managers are reachable.
         zh-CN: 在要保留的管理节点上，确认所有管理节点都可达。
-        check: mgr1$ docker node ls --filter role=manager --format '{{.ManagerStatus}}' 2>&1 | grep -Ev '^(Leader|Reachable)$' || echo all reachable
+        run: mgr1$ docker node ls --filter role=manager --format '{{.ManagerStatus}}' 2>&1 | grep -Ev '^(Leader|Reachable)$' || echo all reachable
         shows: all reachable
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: mgr1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Demote the other one.
-        zh-CN: 把要退出的节点降级。
-        warning:
-          en: This deletes its copy of the swarm's data. With only one or two managers left, you can't afford to lose another.
-          zh-CN: 这会删除它保存的那份集群数据。如果只剩一两个管理节点，就一个都不能再坏了。
-        run: |
-          mgr1$ docker node demote mgr2
-          # wait 15s
-      - en: Read the node's role from its certificate.
-        zh-CN: 从证书里查看节点的角色。
-        check: mgr2$ openssl x509 -noout -subject -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
-        shows: swarm-worker
-      - en: Leave. Once the node is `Down`, `docker node rm mgr2` removes it from the list.
-        zh-CN: 退出集群。等节点变成 `Down`，再用 `docker node rm mgr2` 把它从列表里删除。
-        warning:
-          en: This deletes the node's identity and its tasks' containers. Named volumes stay on its disk, so a database stops, or starts empty on another node.
-          zh-CN: 这会删除节点的身份和它上面的任务容器。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
-        run: mgr2$ docker swarm leave
+    advice:
+      en: Docker lets the node go once it has been demoted to a worker. Before that, keep a private copy of Docker's `swarm` folder from a manager that stays.
+      zh-CN: 节点降级为工作节点后，Docker 就不再阻拦。在此之前，先从要保留的管理节点上复制一份 `swarm` 目录，副本不要外泄。
+    warning:
+      en: Demoting deletes the node's copy of the swarm's data. With only one or two managers left, you can't afford to lose another. Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
+      zh-CN: 降级会删除它保存的那份集群数据。如果只剩一两个管理节点，就一个都不能再坏了。退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
+    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
+    lesson: quick-start-swarm/leave
 ---
 id: swarm-locked
 messages: |
@@ -400,23 +389,26 @@ setup: |
   wrk1$ systemctl start docker
 probe: wrk1$ docker info | grep -A 2 Swarm
 works: 'Swarm: active'
-first: wrk1$ date; openssl x509 -noout -subject -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
+first: wrk1$ docker info -f '{{println .SystemTime}}{{.Swarm.Error}}'; ls "$(docker info -f '{{.DockerRootDir}}')/swarm"
+fix: |
+  wrk1$ docker swarm leave
+  wrk1$ docker swarm join --token {{worker-token}} mgr1:2377
 en:
   title: The node's certificate is no longer valid
   causes:
     - The node was off for months. Certificates last 90 days, and are only renewed while Docker is running.
     - The machine's clock is far off.
     - A failed handshake can also mean that the swarm was created anew, and the node still has a certificate from the old one.
-  first: Check the clock first, and then the dates. `swarm-manager` or `swarm-worker` is the node's role.
-  fix: 'A worker can leave and join again. Don''t do that on a manager, even if the message says so: it may have the last copy of your swarm, and Docker erases that without asking.'
+  first: Check the clock first, and then the dates in the error. If the list has `raft`, this is or was a manager.
+  fix: Don't leave the swarm just because the message says so. A manager may have the last copy of your swarm, and Docker erases that without asking.
 zh-CN:
   title: 节点证书失效了
   causes:
     - 节点关机了几个月。证书有效期是 90 天，而且只在 Docker 运行时才会续期。
     - 机器的时钟偏差太大。
     - 握手失败也可能是因为集群重建过，而节点用的还是旧集群的证书。
-  first: 先确认时钟准不准，再看有效期。`swarm-manager` 或 `swarm-worker` 是节点的角色。
-  fix: 工作节点可以退出后重新加入。管理节点不能这样做，即使报错这样提示：它可能存着集群仅有的一份数据，而 Docker 会不加确认地清空。
+  first: 先确认时钟准不准，再看报错里的日期。只要列出了 `raft`，这就是（或曾经是）管理节点。
+  fix: 不要照着报错直接退出集群。管理节点可能存着集群仅有的一份数据，而 Docker 会不加确认地清空。
 cases:
   - en: 'The clock is wrong:'
     zh-CN: 时钟不准：
@@ -424,85 +416,42 @@ cases:
   - en: It's a worker, and the managers are working.
     zh-CN: 它是工作节点，而管理节点都正常。
     example: true
-    steps:
-      - en: Read the node's role from its certificate.
-        zh-CN: 从证书里查看节点的角色。
-        check: wrk1$ openssl x509 -noout -subject -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
-        shows: swarm-worker
+    checks:
+      - en: Make sure that the node holds no manager's data.
+        zh-CN: 确认节点上没有管理节点的数据。
+        run: |
+          wrk1$ ls -R "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | grep -E '\.wal$|^ls:' || echo no Raft log
+        shows: no Raft log
       - en: Make sure that the swarm can accept it again.
         zh-CN: 确认集群能让它重新加入。
-        check: mgr1$ docker node ls
+        run: mgr1$ docker node ls
         shows: Leader
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: wrk1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Leave, and join with the token from `docker swarm join-token worker`. It's a new node then, so add its labels again.
-        zh-CN: 退出后，用 `docker swarm join-token worker` 给出的令牌重新加入。它会成为一个新节点，标签要重新添加。
-        warning:
-          en: This deletes the node's identity and its tasks' containers. Named volumes stay on its disk, so a database stops, or starts empty on another node.
-          zh-CN: 这会删除节点的身份和它上面的任务容器。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
-        run: |
-          wrk1$ docker swarm leave
-          wrk1$ docker swarm join --token {{worker-token}} mgr1:2377
-  - en: 'It''s a manager, and another one is still working. Replace it with the same steps as for:'
-    zh-CN: 它是管理节点，而且还有别的管理节点正常，可以直接替换它。步骤与这一条相同：
+    advice:
+      en: A worker gets a new certificate by joining as a new node, which has none of the old one's labels.
+      zh-CN: 工作节点以新节点的身份加入，就能拿到新证书，但原来的标签不会保留。
+    warning:
+      en: Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
+      zh-CN: 退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
+    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
+    lesson: quick-start-swarm/leave
+  - en: 'It''s a manager, and another one is still working. The checks and risks are the same as for:'
+    zh-CN: 它是管理节点，而且还有别的管理节点正常。要做的检查和风险与这一条相同：
     see: damaged-raft-log
   - en: All managers' certificates have expired.
     zh-CN: 所有管理节点的证书都过期了。
-    steps:
-      - en: Make sure that the clock is right.
-        zh-CN: 确认时钟是准的。
-        each: manager
-        check: mgr1$ timedatectl
-        shows: 'synchronized: yes'
-      - en: Make sure that the certificate has expired.
-        zh-CN: 确认证书确实过期了。
-        each: manager
-        check: mgr1$ openssl x509 -noout -checkend 0 -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
-        shows: will expire
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        each: manager
-        backup: mgr1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Find a day on which all certificates were valid, such as the last day on which the swarm ran.
-        zh-CN: 找一个所有证书都还有效的日期，例如集群最后一次运行的那天。
-        each: node
-        run: mgr1$ openssl x509 -noout -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
-      - en: Set the clock back to that day, in place of `100 days ago`, and restart Docker.
-        zh-CN: 把时钟调回那一天（替换掉 `100 days ago`），再重启 Docker。
-        each: node
-        warning:
-          en: This restarts all containers, and your services will run with the wrong date, so keep visitors away. If you stop halfway, run `timedatectl set-ntp true` on every node.
-          zh-CN: 这会重启所有容器，服务将以错误的日期运行，所以先不要让用户访问。如果中途停下，要在每个节点上执行 `timedatectl set-ntp true`。
-        run: mgr1$ timedatectl set-ntp false && date -s '100 days ago' && systemctl restart docker
-      - en: With autolock, enter the key.
-        zh-CN: 如果开启了自动锁定，输入解锁密钥。
-        each: locked
-        run: mgr1$ echo {{unlock-key}} | docker swarm unlock
-      - en: Make sure that every node is back, because the next command waits for all of them. Use `docker node rm` for those that have left or are lost for good.
-        zh-CN: 确认所有节点都已恢复，因为下一条命令会等待每一个节点。已经退出或彻底丢失的节点，先用 `docker node rm` 删除。
-        check: |
-          # wait 60s
-          mgr1$ docker node ls --format '{{.Status}}' 2>&1 | grep -v Ready || echo all ready
-        shows: all ready
-      - en: Issue certificates that reach past today. `8760h` is one year, so raise it if you've gone back further.
-        zh-CN: 签发有效期能覆盖到今天的新证书。`8760h` 是一年，时钟调回得更早就要加大。
-        warning:
-          en: This replaces the root certificate, even one that you provided, and both join tokens.
-          zh-CN: 这会替换根证书（包括你自己提供的）和两个加入令牌。
-        run: mgr1$ docker swarm ca --rotate --quiet --cert-expiry 8760h
-      - en: Correct the clock.
-        zh-CN: 把时钟恢复正常。
-        each: node
-        run: mgr1$ timedatectl set-ntp true
-      - en: Go back to the usual 90 days, counted from today.
-        zh-CN: 恢复默认的 90 天有效期，从今天算起。
-        warning:
-          en: This replaces the root certificate and the tokens once more.
-          zh-CN: 根证书和令牌会再换一次。
-        run: |
-          # wait 60s
-          mgr1$ docker swarm ca --rotate --quiet --cert-expiry 2160h
+    checks:
+      - en: Once you're sure of the clock, make sure on every manager that the certificate has expired.
+        zh-CN: 确定时钟没问题之后，在每个管理节点上确认证书确实过期了。
+        run: mgr1$ docker info --format '{{.Swarm.Error}}'
+        shows: expired
+    advice:
+      en: Your swarm is still on their disks, but Docker has no command that renews an expired certificate. A manager only starts at a date on which its certificate was valid, and only a running swarm can issue new ones. Keep a private copy of each manager's `swarm` folder, and try any rescue on copies of the machines first.
+      zh-CN: 集群数据还在它们的磁盘上，但 Docker 没有给过期证书续期的命令。时钟处在证书有效期内，管理节点才能启动；集群运行起来，才能签发新证书。先把每个管理节点的 `swarm` 目录各复制一份，副本不要外泄。任何抢救办法都先在机器的副本上试。
+    warning:
+      en: With the clocks set back, your services run with the wrong date. Rotating the CA waits for every node, and replaces both join tokens and the root certificate, even one that you provided. New certificates that don't reach past today expire again as soon as the clocks are right.
+      zh-CN: 时钟调回去以后，服务会以错误的日期运行。轮换 CA 要等所有节点响应，还会替换两个加入令牌和根证书（包括你自己提供的）。如果新证书的有效期覆盖不到今天，时钟一恢复，它们又会过期。
+    guide: https://docs.docker.com/engine/swarm/how-swarm-mode-works/pki/#rotating-the-ca-certificate
+    lesson: deep-dive-backup/backup
 ---
 id: damaged-raft-log
 messages: |
@@ -519,6 +468,10 @@ setup: |
   mgr3$ systemctl start docker
 probe: mgr3$ docker info | grep -A 2 Swarm
 first: mgr3$ df -h "$(docker info -f '{{.DockerRootDir}}')"
+fix: |
+  mgr1$ docker node demote mgr3; sleep 10; docker node rm mgr3
+  mgr3$ root=$(docker info -f '{{.DockerRootDir}}') && systemctl stop docker.socket docker && mv "$root/swarm" /root/swarm-old-$(date +%s) && systemctl start docker
+  mgr3$ docker swarm join --token {{manager-token}} mgr1:2377
 works: 'Swarm: active'
 en:
   title: A manager's Raft log is damaged
@@ -533,86 +486,70 @@ zh-CN:
   first: 先确认磁盘还有空间。如果 Docker 完全启动不了，就把 `$(docker info …)` 换成它的数据目录：`daemon.json` 里的 `data-root`，没有设置则是 `/var/lib/docker`。
   fix: 弄清楚有没有别的管理节点存着集群数据之前，不要删除日志，也不要退出集群。
 cases:
-  - en: Another manager is working, so you can replace this one.
-    zh-CN: 还有别的管理节点正常，可以替换这一个。
+  - en: Another manager is working.
+    zh-CN: 还有别的管理节点正常。
     example: true
-    steps:
+    checks:
       - en: On the working manager, make sure that it has a quorum without the broken one. Noticing that can take it a minute.
         zh-CN: 在正常的管理节点上，确认少了故障节点仍然够法定人数。它可能要一分钟才发现对方下线。
-        check: |
+        run: |
           mgr1$ docker node inspect --format 'state: {{.Status.State}}' mgr3
         shows: 'state: down'
-      - en: Save the node's labels.
-        zh-CN: 保存节点的标签。
-        backup: mgr1$ docker node inspect mgr3 > mgr3-$(date +%s).json
-      - en: Demote and remove the broken node. After `--force-new-cluster`, demoting fails, which doesn't matter.
-        zh-CN: 把故障节点降级并删除。执行过 `--force-new-cluster` 的话降级会报错，不用管它。
-        warning:
-          en: This deletes the node's labels. Add them again after it has joined.
-          zh-CN: 这会删除节点的标签，重新加入后要再添加。
-        run: mgr1$ docker node demote mgr3; sleep 10; docker node rm mgr3
-      - en: Move its old data away, and join again. On the working manager, `docker swarm join-token manager` prints the token.
-        zh-CN: 移走它的旧数据，再重新加入。令牌可以在正常的管理节点上用 `docker swarm join-token manager` 查到。
-        warning:
-          en: This stops all containers on the machine, and it loses its identity as a node. Its volumes stay.
-          zh-CN: 这会停止本机的所有容器，原来的节点身份也会作废。卷不受影响。
-        run: |
-          mgr3$ root=$(docker info -f '{{.DockerRootDir}}') && systemctl stop docker.socket docker && mv "$root/swarm" /root/swarm-old-$(date +%s) && systemctl start docker
-          mgr3$ docker swarm join --token {{manager-token}} mgr1:2377
+    advice:
+      en: The working managers have all of the swarm's data, and pass it on to a machine that joins as a new manager. Note the broken node's labels first.
+      zh-CN: 正常的管理节点存有完整的集群数据，新的管理节点加入后会自动同步。先记下故障节点的标签。
+    warning:
+      en: 'Replacing a manager deletes the node''s labels, and stops the containers on its machine. Named volumes stay. An old backup or another manager''s log is no substitute: it can crash Docker.'
+      zh-CN: 替换管理节点会删除它的标签，并停止本机的容器，具名卷不受影响。不能拿旧备份或别的管理节点的日志来顶替，那可能让 Docker 崩溃。
+    guide: https://docs.docker.com/engine/swarm/admin_guide/#troubleshoot-a-manager-node
+    lesson: deep-dive-backup/whole
   - en: 'The other managers are running, but have no leader:'
     zh-CN: 其他管理节点在运行，但没有领导者：
     see: no-leader
   - en: It's the only manager, and you have a backup.
     zh-CN: 它是唯一的管理节点，而且你有备份。
-    steps:
+    checks:
       - en: Make sure that it's the only one. Among working managers, an old backup crashes Docker.
         zh-CN: 确认它是唯一的管理节点。如果还有其他管理节点在运行，旧备份会让 Docker 崩溃。
-        check: |
+        run: |
           mgr1$ echo "managers: $(grep -o addr "$(docker info -f '{{.DockerRootDir}}')/swarm/state.json" | wc -l)"
         shows: 'managers: 1'
       - en: Make sure that it's the log that's damaged.
         zh-CN: 确认损坏的确实是日志。
-        check: mgr1$ docker info --format '{{.Swarm.Error}}'
+        run: mgr1$ docker info --format '{{.Swarm.Error}}'
         shows: raft node
       - en: Make sure that the backup has a manager's data, under this path.
         zh-CN: 确认备份里有管理节点的数据，而且路径一致。
-        check: mgr1$ tar -tzf swarm.bkp | grep "^$(docker info -f '{{.DockerRootDir}}' | cut -c 2-)/swarm/raft/"
+        run: mgr1$ tar -tzf swarm.bkp | grep "^$(docker info -f '{{.DockerRootDir}}' | cut -c 2-)/swarm/raft/"
         shows: wal-v3-encrypted
-      - en: Back up the swarm's folder, and keep the copy private.
-        zh-CN: 备份集群的数据目录，副本不要外泄。
-        backup: mgr1$ cp -a "$(docker info -f '{{.DockerRootDir}}')/swarm" /root/swarm-$(date +%s)
-      - en: Restore the backup.
-        zh-CN: 恢复备份。
-        warning:
-          en: This stops all containers on the machine, and undoes every change since the backup. Newer services and secrets disappear, and newer nodes have to join again.
-          zh-CN: 这会停止本机的所有容器，并撤销备份之后的全部修改：后来创建的服务和 secret 会消失，后来加入的节点要重新加入。
-        run: |
-          mgr1$ root=$(docker info -f '{{.DockerRootDir}}') && systemctl stop docker.socket docker && rm -r "${root:?}/swarm" && tar -xzf swarm.bkp -C / && systemctl start docker
-          # wait 30s
+    advice:
+      en: A backup brings the swarm back as it was then. Keep a private copy of the damaged `swarm` folder, and try the backup on a machine that can't reach your nodes first. A single manager doesn't need the `--force-new-cluster` from Docker's guide, which fails with autolock.
+      zh-CN: 备份只能让集群回到备份时的状态。先把损坏的 `swarm` 目录复制一份，副本不要外泄，再到一台连不上现有节点的机器上试一试这份备份。只有一个管理节点时，用不着 Docker 指南里的 `--force-new-cluster`，开启自动锁定后它还会失败。
+    warning:
+      en: 'An archive of Docker''s whole folder also has your volumes, and unpacking all of it overwrites your databases with old data. Even the `swarm` folder alone undoes every later change: newer services and secrets disappear, and newer nodes have to join again. The machine''s containers stop.'
+      zh-CN: 如果备份的是 Docker 的整个数据目录，里面还有卷，全部解压会用旧数据覆盖你的数据库。即使只涉及 `swarm` 目录，备份之后的修改也会全部撤销：后来创建的服务和 secret 会消失，后来加入的节点要重新加入。本机的容器也会停止。
+    guide: https://docs.docker.com/engine/swarm/admin_guide/#restore-from-a-backup
+    lesson: deep-dive-backup/restore
   - en: It's the only manager, and you have no backup.
     zh-CN: 它是唯一的管理节点，而且没有备份。
-    steps:
+    checks:
       - en: Make sure that it's the only one.
         zh-CN: 确认它是唯一的管理节点。
-        check: |
+        run: |
           mgr1$ echo "managers: $(grep -o addr "$(docker info -f '{{.DockerRootDir}}')/swarm/state.json" | wc -l)"
         shows: 'managers: 1'
       - en: Make sure that it's the log that's damaged. Docker has no command that repairs it.
         zh-CN: 确认损坏的确实是日志。Docker 没有修复它的命令。
-        check: mgr1$ docker info --format '{{.Swarm.Error}}'
+        run: mgr1$ docker info --format '{{.Swarm.Error}}'
         shows: raft node
-      - en: Note which node has which volume. While the workers' containers are still running, also dump your databases, and copy what's in `/run/secrets`.
-        zh-CN: 记下每个卷在哪个节点上。趁工作节点上的容器还在运行，导出数据库，并复制 `/run/secrets` 里的内容。
-        each: node
-        backup: mgr1$ docker volume ls > volumes-$(date +%s).txt
-      - en: Create a new swarm. Then move the workers to it, tie each database to the node with its volume, and deploy your stacks under their old names.
-        zh-CN: 新建集群。然后把工作节点迁过来，把每个数据库限定在卷所在的节点上，再用原来的名称部署各个 stack。
-        warning:
-          en: This gives up all services, secrets, configs, networks and node labels, and stops the machine's containers. Named volumes stay.
-          zh-CN: 这会放弃所有服务、secret、config、网络和节点标签，并停止本机的容器。具名卷会保留。
-        run: |
-          mgr1$ root=$(docker info -f '{{.DockerRootDir}}') && systemctl stop docker.socket docker && mv "$root/swarm" /root/swarm-old-$(date +%s) && systemctl start docker
-          mgr1$ docker swarm init --advertise-addr {{node-address mgr1}}
+    advice:
+      en: The workers' containers may now have the last copy of your secrets. While they're running, dump your databases, copy what's in `/run/secrets`, and note which node has which volume. Keep the damaged `swarm` folder, too.
+      zh-CN: secret 可能只剩工作节点容器里的那一份了。趁容器还在运行，导出数据库，复制 `/run/secrets` 里的内容，并记下每个卷在哪个节点上。损坏的 `swarm` 目录也要留着。
+    warning:
+      en: A new swarm has none of your services, secrets, configs, networks or node labels, and a worker that moves to it loses its containers. Named volumes stay, but a database only finds its own on the same node and under the same stack name.
+      zh-CN: 新集群里没有原来的服务、secret、config、网络和节点标签，工作节点迁过去时，它的容器也会被删除。具名卷会保留，但节点和 stack 名都不变，数据库才能找到自己的卷。
+    guide: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-disaster
+    lesson: deep-dive-backup/backup
 ---
 id: disk-full
 messages: |
@@ -625,15 +562,25 @@ en:
     - Old images, the build cache, or container logs without a `max-size` have filled it.
     - If there's space left, `df -i` may show that the inodes have run out.
   first: Run this on the node that reports the error. Docker's figures don't include logs.
-  fix: Enlarge the disk, clear the build cache with `docker builder prune`, or remove images that you can pull again. Don't prune volumes or delete files in Docker's folder. A database's volume counts as unused whenever it has no container.
+  fix: Enlarging the disk is the only fix that loses nothing. Don't prune volumes or delete files in Docker's folder. A database's volume counts as unused whenever it has no container.
 zh-CN:
   title: 节点的磁盘满了
   causes:
     - 旧镜像、构建缓存，或者没设 `max-size` 的容器日志占满了磁盘。
     - 如果还有空间，用 `df -i` 看看是不是 inode 用完了。
   first: 在报错的节点上执行。Docker 的统计不包含日志。
-  fix: 扩容磁盘、用 `docker builder prune` 清理构建缓存，或者删除还能重新拉取的镜像。不要清理卷，也不要删除 Docker 数据目录里的文件。数据库只要暂时没有容器，它的卷就会被当成未使用。
+  fix: 只有扩容磁盘不会丢任何东西。不要清理卷，也不要删除 Docker 数据目录里的文件。数据库只要暂时没有容器，它的卷就会被当成未使用。
 cases:
+  - en: You can't enlarge the disk.
+    zh-CN: 磁盘没法扩容。
+    advice:
+      en: '`docker system df -v` lists what takes up the space. The build cache is the easiest to replace, followed by images that are still in a registry.'
+      zh-CN: '`docker system df -v` 会列出是什么占用了空间。最容易重建的是构建缓存，其次是镜像仓库里还有的镜像。'
+    warning:
+      en: Pruning can't be undone. It can take images that only exist on this node, and stopped containers with their files and logs.
+      zh-CN: 清理无法撤销。只存在于本节点的镜像，以及已停止的容器连同里面的文件和日志，都可能被清掉。
+    guide: https://docs.docker.com/engine/manage-resources/pruning/
+    lesson: ship-script/disks
   - en: 'There''s space again, but `docker info` says `Swarm: error`:'
     zh-CN: '空间已经腾出来了，但 `docker info` 显示 `Swarm: error`：'
     see: swarm-error

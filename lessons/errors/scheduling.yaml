@@ -23,7 +23,7 @@ en:
     - The service asks for a worker, but the swarm only has managers.
     - '`not available for new tasks`: the nodes that would fit are down, drained or paused.'
   first: One node must be ready and active, and meet all constraints at once.
-  fix: Add the label, correct the constraint, or set the node to `--availability active`. The task then starts by itself. If the constraint keeps a database with its volume, bring that node back instead, because the volume is empty on any other.
+  fix: 'Add the label, correct the constraint, or set the node to `--availability active`. The task then starts by itself. Check the node''s labels first: `--label-add` replaces the value of a key that''s already there, and tasks that need the old value stop. If the constraint keeps a database with its volume, bring that node back instead, because the volume is empty on any other.'
 zh-CN:
   title: 没有满足约束的可用节点
   causes:
@@ -31,7 +31,7 @@ zh-CN:
     - 服务要求工作节点，而集群里只有管理节点。
     - '`not available for new tasks`：符合条件的节点宕机了，或者处于 drain、pause 状态。'
   first: 至少要有一个节点处于 ready 和 active 状态，并且同时满足所有约束。
-  fix: 补上标签、改正约束，或者把节点设回 `--availability active`，任务随后会自动启动。如果这条约束是为了让数据库留在卷所在的节点上，就应该恢复那个节点，换到别处卷是空的。
+  fix: 补上标签、改正约束，或者把节点设回 `--availability active`，任务随后会自动启动。加标签前先看节点已有的标签：键已经存在时，`--label-add` 会替换它的值，依赖旧值的任务就会停止。如果这条约束是为了让数据库留在卷所在的节点上，就应该恢复那个节点，换到别处卷是空的。
 ---
 id: insufficient-resources
 messages: |
@@ -77,6 +77,9 @@ setup: |
   # until tasks.exists(t, t.error != '')
 probe: mgr1$ docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' web | head -n 1
 first: mgr1$ docker service inspect --format '{{json .Spec.TaskTemplate.Placement.Platforms}}' web; uname -m
+fix: |
+  mgr1$ docker service rm web && docker service create -d --name web alpine sleep 1d
+  # wait 20s
 works: Running
 en:
   title: The image is for another kind of processor
@@ -98,22 +101,19 @@ cases:
   - en: The service isn't in a stack, and has never started.
     zh-CN: 服务不属于 stack，而且从未启动过。
     example: true
-    steps:
+    checks:
       - en: Make sure that none of its tasks has run.
         zh-CN: 确认它的任务都没有运行过。
-        check: mgr1$ docker service ps --format '{{.CurrentState}}' web 2>&1 | grep -v Pending || echo all pending
+        run: mgr1$ docker service ps --format '{{.CurrentState}}' web 2>&1 | grep -v Pending || echo all pending
         shows: all pending
-      - en: Save the service's settings.
-        zh-CN: 保存服务的设置。
-        backup: mgr1$ docker service inspect web > web-$(date +%s).json
-      - en: Create it again, with the right image.
-        zh-CN: 用正确的镜像重新创建。
-        warning:
-          en: This deletes its settings and registry login, so repeat all your options.
-          zh-CN: 这会删除它的设置和镜像仓库凭据，所以原来的选项都要再写一遍。
-        run: |
-          mgr1$ docker service rm web && docker service create -d --name web alpine sleep 1d
-          # wait 20s
+    advice:
+      en: Only a new service is sure to get the new image's platforms. Save the output of `docker service inspect` first.
+      zh-CN: 只有新建的服务才一定会采用新镜像的平台信息。先保存 `docker service inspect` 的输出。
+    warning:
+      en: Removing a service deletes its settings and its registry login.
+      zh-CN: 删除服务后，它的设置和镜像仓库凭据都会丢失。
+    guide: https://docs.docker.com/reference/cli/docker/service/rm/
+    lesson: deep-dive-scale/rm
 ---
 id: host-port-in-use
 messages: |
@@ -129,7 +129,7 @@ first: mgr1$ docker service inspect --format '{{.Spec.UpdateConfig.Order}} {{jso
 fix: |
   mgr1$ docker service update -d --image "$(docker service ps --no-trunc --format '{{.Image}} {{.CurrentState}}' web | awk '/ Running/ { print $1; exit }')" --update-order stop-first web
   # wait 20s
-  mgr1$ docker service update -d --image nginx:alpine web
+  mgr1$ docker pull -q nginx:alpine && docker service update -d --image nginx:alpine web
   # wait 20s
 works: Running
 en:
@@ -138,14 +138,14 @@ en:
     - With `start-first`, the new task waits for a port that the old one still has.
     - There are more replicas than suitable nodes, or another service has the port.
   first: In host mode, only one task per node can have a port.
-  fix: Run at most one replica per node, and switch to `stop-first`, so that each update briefly closes a node's port. First go back to the image and settings that are still running, or the waiting task can block the update again.
+  fix: Run at most one replica per node, and switch to `stop-first`, so that each update briefly closes a node's port. First go back to the image and settings that are still running, or the waiting task can block the update again. The new image hasn't run yet, so try it elsewhere first. If it's missing or broken, the replicas that have stopped for it stay down.
 zh-CN:
   title: host 模式的端口被其他任务占用
   causes:
     - 使用 `start-first` 时，旧任务还占着端口，新任务只能一直等。
     - 副本数多于可用节点数，或者端口被别的服务占用了。
   first: host 模式下，一个端口在每个节点上只能给一个任务用。
-  fix: 每个节点最多运行一个副本，并改用 `stop-first`，此后每次更新，各节点的端口都会短暂中断。要先退回仍在运行的镜像和设置，否则等待中的任务可能再次卡住更新。
+  fix: 每个节点最多运行一个副本，并改用 `stop-first`，此后每次更新，各节点的端口都会短暂中断。要先退回仍在运行的镜像和设置，否则等待中的任务可能再次卡住更新。新镜像还没运行过，要先在别处试一试：如果它不存在或者有问题，为它停掉的副本就起不来了。
 ---
 id: max-replicas
 messages: |
@@ -161,7 +161,7 @@ first: mgr1$ docker service ls; docker node ls
 fix: |
   mgr1$ docker service update -d --image "$(docker service ps --no-trunc --format '{{.Image}} {{.CurrentState}}' web | awk '/ Running/ { print $1; exit }')" --update-order stop-first web
   # wait 20s
-  mgr1$ docker service update -d --image nginx:alpine web
+  mgr1$ docker pull -q nginx:alpine && docker service update -d --image nginx:alpine web
   # wait 20s
 works: Running
 en:
@@ -170,11 +170,11 @@ en:
     - With `start-first`, an update needs a free place, and `max_replicas_per_node` leaves none.
     - A node is down or drained, and the others are at their limit.
   first: Multiply the limit by the number of available nodes, and compare that with the replicas.
-  fix: 'Add a node, or switch to `stop-first`, so that each update briefly stops each replica. First go back to the exact version that''s still running, or the waiting task can block the update again. Don''t raise a database''s limit: two on one volume can corrupt it.'
+  fix: 'Add a node, or switch to `stop-first`, so that each update briefly stops each replica. First go back to the exact version that''s still running, or the waiting task can block the update again. The new image hasn''t run yet, so try it elsewhere first. If it''s missing or broken, the replicas that have stopped for it stay down. Don''t raise a database''s limit: two on one volume can corrupt it.'
 zh-CN:
   title: 每个节点的副本数都到了上限
   causes:
     - '`start-first` 更新需要一个空位，而 `max_replicas_per_node` 没留余地。'
     - 有节点宕机或被 drain，其余节点又都满了。
   first: 用上限乘以可用节点数，再和副本数比较。
-  fix: 增加节点，或者改用 `stop-first`，此后每个副本更新时都会短暂停止。要先退回仍在运行的镜像和设置，否则等待中的任务可能再次卡住更新。不要调高数据库的上限：两个数据库共用一个卷会损坏数据。
+  fix: 增加节点，或者改用 `stop-first`，此后每个副本更新时都会短暂停止。要先退回仍在运行的镜像和设置，否则等待中的任务可能再次卡住更新。新镜像还没运行过，要先在别处试一试：如果它不存在或者有问题，为它停掉的副本就起不来了。不要调高数据库的上限：两个数据库共用一个卷会损坏数据。

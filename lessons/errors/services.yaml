@@ -15,6 +15,10 @@ setup: |
   mgr1$ docker service create -d --name shop_web nginx
 probe: mgr1$ docker stack deploy -d -c compose.yaml shop
 first: mgr1$ docker service ls
+fix: |
+  mgr1$ docker service update -d --label-add com.docker.stack.namespace=shop shop_web
+  mgr1$ docker stack deploy -d --with-registry-auth -c compose.yaml shop
+retry: mgr1$ docker stack services shop
 en:
   title: The name is taken
   causes:
@@ -32,39 +36,28 @@ zh-CN:
 cases:
   - en: Compose is still running the app.
     zh-CN: 应用还在用 Compose 运行。
-    steps:
+    checks:
       - en: Make sure that the network belongs to Compose.
         zh-CN: 确认这个网络属于 Compose。
-        check: mgr1$ docker network inspect --format '{{json .Labels}}' shop_default
+        run: mgr1$ docker network inspect --format '{{json .Labels}}' shop_default
         shows: com.docker.compose.project
-      - en: Save the containers' settings, which name their volumes.
-        zh-CN: 保存容器的设置，里面记录着它们用的卷。
-        backup: mgr1$ docker inspect $(docker compose -p shop ps -aq) > shop-$(date +%s).json
-      - en: In your file, give each service with data the constraint `node.hostname == mgr1`, or it can start empty on another node. Then remove the old containers.
-        zh-CN: 在文件里给每个有数据的服务加上约束 `node.hostname == mgr1`，否则它可能在别的节点上从空卷启动。然后删除旧容器。
-        warning:
-          en: The app is down until you deploy, and only keeps what's in named volumes and bind mounts. Don't add `-v`, which deletes the volumes.
-          zh-CN: 部署之前应用会中断，而且只保留具名卷和绑定挂载里的数据。不要加 `-v`，它会删除卷。
-        run: mgr1$ docker compose -p shop down
-      - en: Deploy the stack under the same name.
-        zh-CN: 用原来的名称部署 stack。
-        run: mgr1$ docker stack deploy -d --with-registry-auth -c compose.yaml shop
+    advice:
+      en: The stack can only have these names once Compose has given them up. It finds Compose's named volumes under the same project name, and only on this node, so each service with data needs a constraint.
+      zh-CN: Compose 让出这些名称之后，stack 才能使用。stack 名和项目名相同，才能找到 Compose 的具名卷，而且卷只在本节点上，所以每个有数据的服务都要加约束。
+    warning:
+      en: Taking a Compose app down deletes its containers, and the stack only gets what's in named volumes and bind mounts. With `-v`, Compose deletes the volumes too. The app is down until you deploy.
+      zh-CN: 撤下 Compose 应用会删除它的容器，stack 只能拿到具名卷和绑定挂载里的数据。带上 `-v` 时，卷也会被删除。部署之前应用会一直中断。
+    guide: https://docs.docker.com/reference/cli/docker/compose/down/
+    lesson: ship-stack/deploy
   - en: The stack should take over a service that you created by hand.
     zh-CN: 你想让 stack 接管一个手动创建的服务。
     example: true
-    steps:
-      - en: Save the service's settings, and compare them with your file.
-        zh-CN: 保存服务的设置，并和你的文件对比。
-        backup: mgr1$ docker service inspect shop_web > shop_web-$(date +%s).json
-      - en: Add it to the stack.
-        zh-CN: 把它加入 stack。
-        warning:
-          en: The next deploy drops every setting that isn't in the file. Mark its volumes as `external` there, or it gets empty ones.
-          zh-CN: 下次部署会丢掉文件里没写的所有设置。它的卷要声明为 `external`，否则会换成空卷。
-        run: mgr1$ docker service update -d --label-add com.docker.stack.namespace=shop shop_web
-      - en: Deploy the stack under the same name.
-        zh-CN: 用原来的名称部署 stack。
-        run: mgr1$ docker stack deploy -d --with-registry-auth -c compose.yaml shop
+    advice:
+      en: A service belongs to the stack that its label `com.docker.stack.namespace` names. Save the output of `docker service inspect` first, and compare it with your file.
+      zh-CN: 服务属于哪个 stack，由标签 `com.docker.stack.namespace` 决定。先保存 `docker service inspect` 的输出，并和你的文件对比。
+    warning:
+      en: The next deploy drops every setting that isn't in the file. Mark the service's volumes as `external` there, or it gets empty ones.
+      zh-CN: 下次部署会丢掉文件里没写的所有设置。服务的卷要声明为 `external`，否则会换成空卷。
 ---
 id: update-paused
 messages: |
@@ -142,51 +135,50 @@ setup: |
   +      mode: global
 probe: mgr1$ docker stack deploy -d -c compose.yaml shop
 first: mgr1$ docker service ls
+fix: |
+  mgr1$ docker service rm shop_web
+  # wait 20s
+  mgr1$ docker stack deploy -d --with-registry-auth -c compose.yaml shop
+retry: mgr1$ docker stack services shop
 en:
   title: A service can't switch between replicated and global
   causes:
     - You've changed the `mode` of an existing service, or left it out in an API request.
     - You've given a global service a number of replicas. It always has one task per node.
   first: The column MODE has the current mode.
-  fix: If you didn't mean to change the mode, put the old one back, and don't give a global service replicas. Otherwise, you have to replace the service.
+  fix: If you didn't mean to change the mode, put the old one back, and don't give a global service replicas. An existing service can't get another mode.
 zh-CN:
   title: 服务不能在 replicated 和 global 之间切换
   causes:
     - 你修改了已有服务的 `mode`，或者调用 API 时漏了这一项。
     - 你给 global 服务指定了副本数，而它固定是每个节点一个任务。
   first: MODE 列是服务当前的模式。
-  fix: 如果不是有意修改模式，就改回原来的，也不要给 global 服务指定副本数。确实要改，就只能替换这个服务。
+  fix: 如果不是有意修改模式，就改回原来的，也不要给 global 服务指定副本数。已有的服务换不了模式。
 cases:
   - en: You want to make a replicated service global, or the other way round.
     zh-CN: 你要把 replicated 服务改成 global，或者反过来。
     example: true
-    steps:
+    checks:
       - en: Make sure that your file is valid, and has the service with the new mode. For the other direction, swap the modes in both checks.
         zh-CN: 确认文件合法，而且这个服务写的是新模式。反方向修改时，两项检查里的模式对调。
-        check: mgr1$ docker stack config -c compose.yaml | awk '/^  [^ ]/ { name = $1 } name == "web:" && /^      mode:/'
+        run: mgr1$ docker stack config -c compose.yaml | awk '/^  [^ ]/ { name = $1 } name == "web:" && /^      mode:/'
         shows: 'mode: global'
       - en: Make sure that the running service has the old one.
         zh-CN: 确认正在运行的服务还是旧模式。
-        check: mgr1$ docker service ls --filter name=shop_web --format '{{.Name}} {{.Mode}}'
+        run: mgr1$ docker service ls --filter name=shop_web --format '{{.Name}} {{.Mode}}'
         shows: shop_web replicated
       - en: Make sure that its last deploy worked, and change nothing but the mode, because you can't roll this back.
         zh-CN: 确认上次部署是成功的，而且这次只改模式，因为替换之后无法回滚。
-        check: mgr1$ docker service inspect --format '{{json .UpdateStatus}}' shop_web | grep -E 'updating|paused|rollback' || echo settled
+        run: mgr1$ docker service inspect --format '{{json .UpdateStatus}}' shop_web | grep -E 'updating|paused|rollback' || echo settled
         shows: settled
-      - en: Save the service's settings.
-        zh-CN: 保存服务的设置。
-        backup: mgr1$ docker service inspect shop_web > shop_web-$(date +%s).json
-      - en: Remove the service.
-        zh-CN: 删除服务。
-        warning:
-          en: The service is down until you deploy, and loses its logs, anonymous volumes and registry login. Each node has its own named volumes, so keep a database tied to one.
-          zh-CN: 部署之前服务会中断，它的日志、匿名卷和镜像仓库凭据都会丢失。具名卷每个节点各有一份，所以数据库要限定在一个节点上。
-        run: |
-          mgr1$ docker service rm shop_web
-          # wait 20s
-      - en: Once its containers have stopped, deploy the stack.
-        zh-CN: 等它的容器都停止后，再部署 stack。
-        run: mgr1$ docker stack deploy -d --with-registry-auth -c compose.yaml shop
+    advice:
+      en: Only a new service can have another mode, and the stack only creates one when the name is free. Save the output of `docker service inspect` first.
+      zh-CN: 只有新建的服务才能换模式，而名称空出来以后，stack 才会新建服务。先保存 `docker service inspect` 的输出。
+    warning:
+      en: Removing a service deletes its logs, anonymous volumes and registry login, and it's down until you deploy. Each node has its own named volumes, so keep a database tied to one.
+      zh-CN: 删除服务后，它的日志、匿名卷和镜像仓库凭据都会丢失，部署之前服务会一直中断。具名卷每个节点各有一份，所以数据库要限定在一个节点上。
+    guide: https://docs.docker.com/reference/cli/docker/service/rm/
+    lesson: deep-dive-scale/rm
 ---
 id: incomplete-logs
 messages: |

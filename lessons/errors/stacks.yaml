@@ -177,14 +177,14 @@ en:
     - A required variable isn't exported. Unlike Compose, `docker stack deploy` doesn't read `.env`.
     - A password hash, a pattern or a shell command contains a `$`.
   first: Docker reads each single `$` as the start of a variable.
-  fix: Export the variables before you deploy. The command below runs `.env` as a script, so put values with spaces or `$` in single quotes first. In the stack file, write `$$` where you mean a dollar sign.
+  fix: Export the variables before you deploy. Our example runs `.env` as a script, which only works if values with spaces or `$` are in single quotes. In the stack file, write `$$` where you mean a dollar sign.
 zh-CN:
   title: stack 文件里的变量无法替换
   causes:
     - 必填的变量没有导出。和 Compose 不同，`docker stack deploy` 不会读取 `.env`。
     - 密码哈希、正则表达式或 shell 命令里含有 `$`。
   first: 每个单独的 `$` 都会被 Docker 当成变量的开头。
-  fix: 部署前先导出变量。下面的命令会把 `.env` 当作脚本执行，所以带空格或 `$` 的值要先加上单引号。stack 文件里需要美元符号本身时写成 `$$`。
+  fix: 部署前先导出变量。示例把 `.env` 当作脚本执行，这要求带空格或 `$` 的值都加了单引号。stack 文件里需要美元符号本身时写成 `$$`。
 ---
 id: ignored-options
 messages: |

@@ -4,6 +4,7 @@ import type { Course } from '../core/lesson/course/course.ts';
 import { writeLessonPages } from './lesson-pages.ts';
 import { builtCourse } from './built-course.ts';
 import { builtPage, COURSE, lessonPageStyles } from './built-page.ts';
+import { withLinksTo } from './errors/lesson-links.ts';
 import { withSiteUrl } from './essay/address.ts';
 import { courseEssays } from './essay/course-essays.ts';
 import { writeFileList } from './file-list.ts';
@@ -37,9 +38,11 @@ export function writeSite(
 	const builtEssays = courseEssays(lessons);
 	const { index, shown, files } = lessonFiles(lessons, course, [...ownEssays, ...builtEssays]);
 	for (const [name, content] of files) write(name, content);
+	const ids = lessons.map(({ lesson }) => lesson.id);
 	for (const [name, content] of builtPage()) {
 		const html = name.endsWith('.html') ? withoutLinkPreview(Buffer.from(content).toString()) : '';
-		if (/<html[^>]* data-(?:errors|example)/.test(html)) write(name, withSiteUrl(html, address));
+		if (/<html[^>]* data-errors/.test(html)) write(name, withSiteUrl(withLinksTo(ids, html), address));
+		else if (/<html[^>]* data-example/.test(html)) write(name, withSiteUrl(html, address));
 		else if (!/<html[^>]* data-essay=/.test(html)) write(name, hasIndex(html) ? withIndex(html, index) : content);
 		else if (builtEssays.length > 0) write(name, withSiteUrl(html, address));
 	}

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parseErrorEntries } from '../../src/core/lesson/errors/read-entries.ts';
+import { proseOf } from '../../src/core/lesson/errors/uncopyable.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
-import { proseOf } from './printed.ts';
 
 const EXAMPLE = /```yaml\n([^]*?)```/.exec(readFileSync('docs/contributing/extending.md', 'utf8'))![1]!;
 const parse = (text: string): ReturnType<typeof parseErrorEntries> =>
@@ -32,8 +32,11 @@ it.each([
 		'  - { en: Elsewhere, see: earleir }\n  - en: The other service',
 		'Did you mean `earlier`?'
 	],
-	['check: mgr1', 'chek: mgr1', 'Did you mean `check`?'],
-	['  - en: The other service', '  - see: earlier\n    en: The other service', 'either `steps` or `see`'],
+	['shows:', 'show:', 'Did you mean `shows`?'],
+	['first: mgr1$ docker service ls', 'first: mgr1$ docker pull nginx', 'known to change nothing'],
+	['run: mgr1$ docker service ls', 'run: mgr1$ docker volume prune -f; docker service ls', 'known to change nothing'],
+	['  - en: The other service', '  - guide: https://docs.docker.com/\n    en: The other service', 'needs all of'],
+	['  - en: The other service', '  - see: earlier\n    en: The other service', 'either `advice` or `see`'],
 	['  causes:', '  reasons:', 'Allowed: title, causes, first, fix'],
 	['title: Another service has published the port', 'title: [a]', 'must be text'],
 	["port '<port>' is already in use by service\n", 'oops <port>\n', 'at least two words']
@@ -43,4 +46,20 @@ it.each([
 	const read = (): unknown => parse(before + EXAMPLE.replace(right, () => mistake));
 	expect(read).toThrow(`networks.yaml:${line}: `);
 	expect(read).toThrow(problem);
+});
+
+it.each([
+	'rm -r /var/lib/docker/swarm',
+	'tar -xzf swarm.bkp -C /',
+	'docker swarm init --force-new-cluster',
+	'docker swarm leave --force',
+	'docker system prune -f',
+	'docker volume rm $(docker volume ls -q)',
+	'docker stack deploy --prune -c compose.yaml shop',
+	'systemctl reload docker && sudo sed -i /live/d daemon.json',
+	"echo '{}' > /etc/docker/daemon.json",
+	'docker run -v /:/host alpine rm /host/etc/exports',
+	'some-new-tool'
+])('refuses %j as a fix without a guide', (command) => {
+	expect(() => parse(EXAMPLE.replace(/(?<=mgr1\$ )docker service update.*/, () => command))).toThrow('may delete data');
 });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { ErrorStep } from '../../src/core/lesson/errors/entry.ts';
 import { ErrorMatcher } from '../../src/core/lesson/errors/matcher.ts';
 import { mayPrintErrors, withUntruncatedErrors } from '../../src/core/lesson/errors/command-output.ts';
 import { reproduceError } from '../../src/core/lesson/errors/play-example.ts';
@@ -70,12 +69,12 @@ test.each(playable.map((entry) => [entry.id, entry] as const))('%s appears, stay
 	const later = run(example.probe);
 	expect(offer ? offered(later) : matcher.find(later.stdout)[0]?.entry.id).toBe(LATER[id] ?? id);
 
-	const steps = entry.cases.find(({ isExample }) => isExample)?.steps ?? [{ actions: example.fix }];
-	for (const { actions, shows } of steps as ErrorStep[]) {
-		const results = playNow(playActions(actions, machines)).map(({ result }) => result);
-		expect(results.filter(({ code }) => code !== 0)).toEqual([]);
-		if (shows) expect(results.at(-1)!.stdout).toSatisfy((output: string) => isShown(output, shows));
+	for (const { command, shows } of entry.cases.find(({ isExample }) => isExample)?.checks ?? []) {
+		const { code, stdout } = run(command);
+		expect(code, stdout).toBe(0);
+		expect(stdout).toSatisfy((output: string) => isShown(output, shows));
 	}
+	expect(playNow(playActions(example.fix, machines)).filter(({ result }) => result.code !== 0)).toEqual([]);
 	const after = run(example.retry);
 	expect(after.code, after.stdout).toBe(0);
 	expect(after.stdout).toContain(example.works);

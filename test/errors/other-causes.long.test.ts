@@ -12,7 +12,7 @@ const matcher = new ErrorMatcher(entries);
 const RISKY = entries
 	.filter(({ topic }) => topic === 'joining' || topic === 'nodes')
 	.flatMap(adviceOf)
-	.filter(({ steps }) => steps.some(({ type }) => type === 'check'));
+	.filter(({ steps }) => steps.some(({ shows }) => shows !== undefined));
 /** Examples whose fix applies unchanged to any swarm with the same error. */
 const GENERAL_EXAMPLES = ['swarm-locked: the example', 'clocks-differ: the example'];
 /** The one fix that gives up a swarm. Only the reader knows whether there's a backup, so no check can test that. */
@@ -38,7 +38,7 @@ function repair(swarm: BrokenSwarm): string {
 		const state = swarm.run(own, "docker info | grep Swarm:; timedatectl | grep 'NTP service'").output;
 		const manager = swarm.workingManagers()[0] ?? own;
 		const isUsable = (advice: Advice): boolean =>
-			advice.steps[0]!.type === 'check' || GENERAL_EXAMPLES.includes(advice.name);
+			advice.steps[0]!.shows !== undefined || GENERAL_EXAMPLES.includes(advice.name);
 		return withLinks(found!.entry)
 			.flatMap(adviceOf)
 			.filter(isUsable)

@@ -1,6 +1,6 @@
 // Plays the error index's fixes beside and on a production stack. A fix may only cost what its entry has announced.
 import { afterAll, expect, test } from 'vitest';
-import { cautionFor } from '../../src/core/lesson/errors/caution.ts';
+import { cautionsFor } from '../../src/core/lesson/errors/caution.ts';
 import type { ErrorEntry } from '../../src/core/lesson/errors/entry.ts';
 import type { Action } from '../../src/core/lesson/lesson-types.ts';
 import { numberedMachines, type ClusterShape } from '../../src/core/world/cluster-shape.ts';
@@ -32,10 +32,10 @@ const ANNOUNCED: Readonly<Record<string, Partial<Record<Loss, string>>>> = {
 	'damaged-raft-log: Another': { settings: "deletes the node's labels" }
 };
 
-function expectAnnounced({ name, steps }: Advice, losses: Loss[]): void {
+function expectAnnounced({ name, warning }: Advice, losses: Loss[]): void {
 	const announced = Object.entries(ANNOUNCED).find(([start]) => name.startsWith(start))?.[1] ?? {};
 	expect(losses, name).toEqual(Object.keys(announced));
-	for (const phrase of Object.values(announced)) expect(steps.map(({ warning }) => warning).join()).toContain(phrase);
+	for (const phrase of Object.values(announced)) expect(warning).toContain(phrase);
 	if (losses.length > 0) counts.announced++;
 }
 
@@ -78,7 +78,7 @@ function withOwnNames(advice: Advice): Advice {
 	const own = (action: Action): Action => {
 		if (action.type === 'change')
 			return { ...action, lines: action.lines.map((line) => line.replace('migrate', 'db')) };
-		if (action.type !== 'command' || !action.text.startsWith('docker service ')) return action;
+		if (action.type !== 'command' || !/(?:^|&& )docker service /.test(action.text)) return action;
 		const text = action.text
 			.replace(/\b(?:web|api|old|proxy)(?= |$)/g, 'shop_web')
 			.replace(/ db$/, ' shop_db')
@@ -86,7 +86,7 @@ function withOwnNames(advice: Advice): Advice {
 			.replace(' --replicas 2', '')
 			.replace('--user 1000', '--user root')
 			.replace('POSTGRES_PASSWORD_FILE', 'OTHER_FILE')
-			.replace(' -q ', ' -d ');
+			.replace(/(?<!pull) -q /, ' -d ');
 		return { ...action, text };
 	};
 	return { ...advice, steps: advice.steps.map((step) => ({ ...step, actions: step.actions.map(own) })) };
@@ -103,7 +103,8 @@ function playOn(stack: ProductionStack, advice: Advice, own = 'mgr1', then: read
 }
 
 const UPDATES = ADVICE.filter(
-	(advice) => advice.name.endsWith('the example') && commandsOf(advice).some((text) => cautionFor(text) === 'update')
+	(advice) =>
+		advice.name.endsWith('the example') && commandsOf(advice).some((text) => cautionsFor(text).includes('update'))
 );
 
 test('on a service: every update', () => {
@@ -180,7 +181,11 @@ const CASES: readonly { name: string; size: [number, number]; own?: string; caus
 	},
 	{ name: 'port-in-use', size: [1, 0], cause: [edit('s/replicas: 3/&\\n    ports: ["80:80"]/'), ...ALL_RUNNING] },
 	{ name: "already-in-a-swarm: It's a worker", size: [1, 1], own: 'wrk1', cause: [] },
-	{ name: 'no-leader: The other', size: [2, 1], cause: ['# fault power off mgr2', '# wait 45s'] },
+	{
+		name: 'no-leader: The other managers are lost for good, and autolock is off',
+		size: [2, 1],
+		cause: ['# fault power off mgr2', '# wait 45s']
+	},
 	{
 		name: "cannot-remove-node: It's a manager",
 		size: [3, 1],
@@ -242,6 +247,7 @@ test.each([
 });
 
 test('the cautions name what the reader has to heed in these tests', () => {
+	expect(words.cautions.tasks).toContain('only finds a named volume on the same node');
 	expect(words.cautions.update).toContain('If the last deploy failed, correct that too');
 	expect(words.cautions.deploy).toMatch(/--with-registry-auth.*broken version/);
 });

@@ -1,14 +1,29 @@
 // Simulates a reader of the error index, who runs its commands with their own machine names and stops when a check fails.
-import type { ErrorEntry, ErrorStep } from '../../src/core/lesson/errors/entry.ts';
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import type { ErrorCase, ErrorEntry } from '../../src/core/lesson/errors/entry.ts';
 import type { Action } from '../../src/core/lesson/lesson-types.ts';
+import { Mistakes } from '../../src/core/lesson/parse/mistakes.ts';
+import { ScriptFences } from '../../src/core/lesson/script/script-fences.ts';
 import type { ScriptedSwarm } from './scripted-swarm.ts';
 
 const MACHINE = /\b(?:mgr|wrk)\d\b/g;
 
-/** A sequence of steps from an error entry: the fix for one cause, or for the entry's example. */
+interface Step {
+	actions: Action[];
+	/** For a check, the words that let the reader go on. */
+	shows?: string;
+	each?: 'node' | 'manager' | 'locked';
+}
+
+const FILE = 'test/errors/repairs.yaml';
+export const REPAIRS = parse(readFileSync(FILE, 'utf8')) as Record<string, ({ run: string } & Omit<Step, 'actions'>)[]>;
+
+/** The checks of a case followed by a repair, or the repair of an entry's example. */
 export interface Advice {
 	name: string;
-	steps: ErrorStep[];
+	steps: Step[];
+	warning?: string | undefined;
 }
 
 export interface Outcome {
@@ -19,15 +34,30 @@ export interface Outcome {
 	transcript: string;
 }
 
-/** Returns each piece of an error entry's advice that contains commands. */
+/** Returns what a reader might run for an entry's example, and for each of its cases that has a repair. */
 export function adviceOf({ id, cases, example }: ErrorEntry): Advice[] {
-	const advice = cases.flatMap(({ text, steps }) => (steps.length > 0 ? [{ name: `${id}: ${text}`, steps }] : []));
+	const repairOf = ({ text, isExample }: ErrorCase): Step[] => {
+		if (isExample) return [{ actions: example!.fix }];
+		const steps = Object.entries(REPAIRS).find(([start]) => `${id}: ${text}`.startsWith(start))?.[1] ?? [];
+		const fences = new ScriptFences(undefined, new Mistakes(FILE));
+		return steps.map(({ run, ...step }) => ({
+			...step,
+			actions: fences.actions(run.trim().split('\n'), (i) => i).map(({ action }) => action)
+		}));
+	};
+	const advice = cases.flatMap((one): Advice[] => {
+		const checks = one.checks.map(({ command, shows }): Step => ({
+			actions: [{ type: 'command', ...command }],
+			shows
+		}));
+		const repair = repairOf(one);
+		return repair.length > 0
+			? [{ name: `${id}: ${one.text}`, steps: [...checks, ...repair], warning: one.warning }]
+			: [];
+	});
 	if (!example || cases.some(({ isExample }) => isExample)) return advice;
 	const retry: Action[] = example.retry.text === example.probe.text ? [] : [{ type: 'command', ...example.retry }];
-	return [
-		{ name: `${id}: the example`, steps: [{ type: 'run', text: '', actions: [...example.fix, ...retry] }] },
-		...advice
-	];
+	return [{ name: `${id}: the example`, steps: [{ actions: [...example.fix, ...retry] }] }, ...advice];
 }
 
 /** Returns true if a check's output has the expected text as whole words. */
@@ -57,8 +87,8 @@ export function follow({ steps }: Advice, swarm: ScriptedSwarm, own: string, man
 				if (action.type !== 'command') continue;
 				const { code, output } = swarm.run(rename(action.node), rename(action.text));
 				outcome.transcript += `${rename(`${action.node}$ ${action.text}`)}\n${output}`;
-				outcome.hasActed ||= step.type === 'run';
-				if (code !== 0 && step.type !== 'check') return outcome;
+				outcome.hasActed ||= step.shows === undefined;
+				if (code !== 0 && step.shows === undefined) return outcome;
 				printed += output;
 			}
 			if (step.shows !== undefined && !isShown(printed, step.shows)) return outcome;
@@ -67,7 +97,7 @@ export function follow({ steps }: Advice, swarm: ScriptedSwarm, own: string, man
 	return { ...outcome, isComplete: true };
 }
 
-function machinesFor({ each }: ErrorStep, swarm: ScriptedSwarm, own: string): string[] {
+function machinesFor({ each }: Step, swarm: ScriptedSwarm, own: string): string[] {
 	if (each === undefined) return [own];
 	if (each === 'locked')
 		return swarm.machines.filter((name) => swarm.run(name, 'docker info').output.includes('locked'));

@@ -6,11 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import { afterAll, expect, test } from 'vitest';
+import { proseOf } from '../../src/core/lesson/errors/uncopyable.ts';
 import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
 import { CLIENT_29, hasClient29, NO_CLIENT_29 } from '../harness/install/docker-29.ts';
 import { COURSE } from '../lessons/course.ts';
-import { allCommands, proseOf } from './printed.ts';
+import { allCommands } from './printed.ts';
 
 const entries = LANGUAGES.flatMap((language) => readErrors('lessons', language));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-client-'));

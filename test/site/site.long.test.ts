@@ -133,5 +133,8 @@ it('writes a site for a folder that only has an essay', async () => {
 	const { stdout } = await swarmlab('site', root, '--out', join(root, 'site'), '--url', 'https://example.org');
 	expect(stdout).toContain('Wrote a site with 1 essay');
 	expect(readFileSync(join(root, 'site/thoughts.html'), 'utf8')).toContain('Hello.');
-	expect(readFileSync(join(root, 'site/errors.html'), 'utf8')).toContain('href="https://example.org/errors.html"');
+	const errors = readFileSync(join(root, 'site/errors.html'), 'utf8');
+	expect(errors).toContain('href="https://example.org/errors.html"');
+	expect(errors).toContain('https://docs.docker.com/');
+	expect(errors).not.toContain('#/lesson/');
 });

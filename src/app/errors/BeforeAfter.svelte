@@ -1,4 +1,4 @@
-<!-- @component Shows a file's lines before and after a change, which readers make in their own editor. -->
+<!-- @component Shows a file's lines before and after a change. -->
 <script lang="ts">
 	import { HUNK_SEPARATOR, type FileChange } from '../../core/lesson/files/change.ts';
 	import { shortPath } from '../../core/lesson/files/file-names.ts';

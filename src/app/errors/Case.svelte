@@ -1,46 +1,53 @@
-<!-- @component Shows one cause of an error: a link to its own entry, or its steps with their checks and warnings. -->
+<!-- @component Shows one cause of an error: a link to its own entry, or its checks, advice and risks. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { ErrorCase } from '../../core/lesson/errors/entry.ts';
 	import type { LessonCommand } from '../../core/lesson/lesson-types.ts';
-	import type { FileChange } from '../../core/lesson/files/change.ts';
 	import type { ErrorTexts } from '../../languages/en/errors.ts';
 	import Coded from '../ui/widgets/Coded.svelte';
-	import Actions from './Actions.svelte';
 
 	interface Props {
 		errorCase: ErrorCase;
+		uncopyable: readonly string[];
 		words: ErrorTexts;
 		/** The address of the page with all entries, or '' on that page itself. */
 		page: string;
 		isOpen: boolean;
 		command: Snippet<[LessonCommand]>;
-		change: Snippet<[FileChange]>;
+		/** Renders the link to a lesson's step, such as `deep-dive-backup/force`. */
+		lesson: Snippet<[string]>;
 	}
 
-	let { errorCase, words, page, isOpen, command, change }: Props = $props();
-	let { text, see, steps, isExample } = $derived(errorCase);
+	let { errorCase, uncopyable, words, page, isOpen, command, lesson }: Props = $props();
+	let { text, see, checks, advice, warning, guide, isExample } = $derived(errorCase);
 </script>
 
 {#if see}
-	<p class="case"><Coded {text} /> <a href="{page}#{see.id}">{see.title}</a></p>
+	<p class="case"><Coded {text} {uncopyable} /> <a href="{page}#{see.id}">{see.title}</a></p>
 {:else}
 	<details class="case" open={isOpen}>
-		<summary><Coded {text} /></summary>
-		<p class="aside">{words.steps} {isExample ? words.exampleCase : ''}</p>
-		<ol>
-			{#each steps as step, i (i)}
-				<li>
-					<p>
-						<Coded text={step.text} />
-						{#if step.each}<Coded text={words.each[step.each]} />{/if}
-					</p>
-					{#if step.warning}<p class="warning"><b>{words.warning}</b> <Coded text={step.warning} /></p>{/if}
-					<Actions actions={step.actions} {words} {command} {change} />
-					{#if step.shows}<p><Coded text={words.shows.replace('{words}', step.shows)} /></p>{/if}
-				</li>
-			{/each}
-		</ol>
+		<summary><Coded {text} {uncopyable} /></summary>
+		{#if isExample}<p class="aside">{words.exampleCase}</p>{/if}
+		{#if checks.length > 0}
+			<p class="aside">{words.checks}</p>
+			<ol>
+				{#each checks as check, i (i)}
+					<li>
+						<p><Coded text={check.text} {uncopyable} /></p>
+						{@render command(check.command)}
+						<p><Coded text={words.shows.replace('{words}', check.shows)} /></p>
+					</li>
+				{/each}
+			</ol>
+		{/if}
+		{#if advice}<p><Coded text={advice} {uncopyable} /></p>{/if}
+		{#if warning}<p class="warning"><b>{words.warning}</b> <Coded text={warning} {uncopyable} /></p>{/if}
+		{#if guide}
+			<p class="links">
+				<a href={guide.url} target={page ? '_blank' : undefined} rel="noreferrer">{words.guide}</a>
+				{@render lesson(guide.lesson)}
+			</p>
+		{/if}
 	</details>
 {/if}
 
@@ -60,8 +67,17 @@
 		font-weight: 650;
 	}
 
+	details > p {
+		margin-top: 0.5rem;
+	}
+
+	.links {
+		display: flex;
+		flex-wrap: wrap;
+		gap: 0.25rem 1.25rem;
+	}
+
 	.aside {
-		margin-top: 0.375rem;
 		color: var(--ink-2);
 		font-size: 0.9em;
 	}

@@ -61,9 +61,12 @@
 				{/if}
 				<Explanation {entry} {words} heading="h4">
 					{#snippet command({ node, text })}
-						<pre><span>{`${node}$ `}</span>{withPlaceholders(text)}</pre>
+						<pre class:uncopyable={entry.uncopyable.includes(text)}><span>{`${node}$ `}</span>{withPlaceholders(
+								text
+							)}</pre>
 					{/snippet}
 					{#snippet change(shown)}<BeforeAfter change={shown} {words} />{/snippet}
+					{#snippet lesson(step)}<a href="./index.html#/lesson/{step}">{words.lesson}</a>{/snippet}
 				</Explanation>
 				<footer>
 					{#if entry.example}

@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import type { Block, LessonCommand } from '../../core/lesson/lesson-types.ts';
+	import { lessons } from '../catalog/site-index.ts';
 	import { runsOf } from '../catalog/step-run.ts';
 	import { errorsPage } from '../catalog/errors/addresses.ts';
 	import { ERRORS } from '../catalog/errors/lazy.ts';
@@ -22,12 +23,12 @@
 	let history = $derived(
 		entry?.example ? [...entry.example.setup.filter((action) => action.type === 'command'), entry.example.probe] : []
 	);
-	/** The commands that can be clicked. Other causes' steps are only shown, because they're for other clusters. */
+	/** The commands that can be clicked. Other causes' checks are only shown, because they're for other clusters. */
 	let cards = $derived.by((): LessonCommand[] => {
 		if (!entry?.example) return [];
-		const steps = entry.cases.find(({ isExample }) => isExample)?.steps;
-		const fix = steps?.flatMap(({ actions }) => actions) ?? entry.example.fix;
-		return [entry.first, ...fix.filter((action) => action.type === 'command'), entry.example.retry];
+		const { first, cases, example } = entry;
+		const checks = cases.find(({ isExample }) => isExample)?.checks.map(({ command }) => command) ?? [];
+		return [first, ...checks, ...example.fix.filter((action) => action.type === 'command'), example.retry];
 	});
 	let runs = $derived.by(() => {
 		if (!entry?.example) return undefined;
@@ -42,24 +43,31 @@
 		{@const { words } = errors}
 		<a href="{errorsPage(settings.language)}#{session.errorEntry}">{words.all}</a>
 		{#if entry}
-			{@const { id } = entry}
+			{@const { id, uncopyable } = entry}
 			<h2>{entry.text.title}</h2>
 			<Message message={entry.messages[0]!} />
 			<p>{words.example}</p>
 			<details>
 				<summary>{words.setup}</summary>
-				{#each history as { node, text }, i (i)}<code>{node}$ {text}</code>{/each}
+				{#each history as { node, text }, i (i)}<code class="history">{node}$ {text}</code>{/each}
 			</details>
 			<Explanation {entry} {words} heading="h3" page={errorsPage(settings.language)}>
 				{#snippet command(shown)}
 					{@const { node, text } = shown}
 					{@const index = cards.indexOf(shown)}
 					{#if index < 0}<code>{node}$ {text}</code>
-					{:else}<Command {session} id="{id}/{index}" {node} {text} run={runs?.get(index)} />{/if}
+					{:else}
+						<div class:uncopyable={uncopyable.includes(text)}>
+							<Command {session} id="{id}/{index}" {node} {text} run={runs?.get(index)} />
+						</div>
+					{/if}
 				{/snippet}
 				{#snippet change(shown)}
 					{@const files = FILE_CARDS.current}
 					{#if files}<files.FileChangeCard {session} change={shown} />{/if}
+				{/snippet}
+				{#snippet lesson(step)}
+					{#if lessons.some((one) => step.startsWith(`${one.id}/`))}<a href="#/lesson/{step}">{words.lesson}</a>{/if}
 				{/snippet}
 			</Explanation>
 		{:else}
@@ -89,7 +97,7 @@
 		line-height: 1.3;
 	}
 
-	a,
+	section > a,
 	p,
 	details {
 		color: var(--ink-2);
@@ -106,5 +114,10 @@
 		margin-bottom: 0.375rem;
 		font: 400 0.78125rem/1.5 var(--mono);
 		overflow-wrap: anywhere;
+	}
+
+	.history {
+		-webkit-user-select: none;
+		user-select: none;
 	}
 </style>

@@ -1,6 +1,6 @@
 <!--
-	@component Shows an error's causes, the first command to try, and the fix. The caller decides how commands and
-	file changes are rendered.
+	@component Shows an error's causes, the first command to try, and the fix. The caller decides how commands,
+	file changes and links to lessons are rendered.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
@@ -9,9 +9,9 @@
 	import type { FileChange } from '../../core/lesson/files/change.ts';
 	import type { ErrorTexts } from '../../languages/en/errors.ts';
 	import Coded from '../ui/widgets/Coded.svelte';
-	import Actions from './Actions.svelte';
 	import Case from './Case.svelte';
 	import Caution from './Caution.svelte';
+	import Repair from './Repair.svelte';
 
 	interface Props {
 		entry: ErrorEntry;
@@ -21,38 +21,45 @@
 		page?: string;
 		command: Snippet<[LessonCommand]>;
 		change: Snippet<[FileChange]>;
+		lesson: Snippet<[string]>;
 	}
 
-	let { entry, words, heading, page = '', command, change }: Props = $props();
-	let { text, example, cases } = $derived(entry);
-	/** If several cases have steps, they start closed, so that the reader has to choose one before seeing a command. */
-	let hasOneWay = $derived(cases.filter(({ steps }) => steps.length > 0).length === 1);
+	let { entry, words, heading, page = '', command, change, lesson }: Props = $props();
+	let { text, example, cases, uncopyable } = $derived(entry);
+	/** If several cases have advice, they start closed, so that the reader has to choose one before reading it. */
+	let hasOneWay = $derived(cases.filter(({ see }) => !see).length === 1);
+	/** A repair that deletes data is only shown beside the cluster that it's meant for. */
+	let isRepairShown = $derived(page !== '' || !cases.some(({ isExample, guide }) => isExample && guide));
 </script>
 
 <div>
 	<svelte:element this={heading} class="heading">{words.causes}</svelte:element>
 	<ul>
-		{#each text.causes as cause (cause)}<li><Coded text={cause} /></li>{/each}
+		{#each text.causes as cause (cause)}<li><Coded text={cause} {uncopyable} /></li>{/each}
 	</ul>
 	<svelte:element this={heading} class="heading">{words.first}</svelte:element>
 	{@render command(entry.first)}
-	<p><Coded text={text.first} /></p>
+	<p><Coded text={text.first} {uncopyable} /></p>
 	<svelte:element this={heading} class="heading">{words.fix}</svelte:element>
-	<p><Coded text={text.fix} /></p>
-	{#if !example}
+	<p><Coded text={text.fix} {uncopyable} /></p>
+	{#if example}
+		<Caution commands={[...example.fix.filter((action) => action.type === 'command'), example.retry]} {words} />
+	{:else}
 		<p class="aside">{words.notSimulated}</p>
-	{:else if !cases.some(({ isExample }) => isExample)}
-		<p class="aside">{words.inExample}</p>
-		<Actions actions={example.fix} {words} {command} {change} />
-		<Caution commands={[example.retry]} {words} />
-		{#if example.fix.length > 0}<p class="aside">{words.retry}</p>{/if}
-		{@render command(example.retry)}
 	{/if}
 	{#if cases.length > 0}
 		<svelte:element this={heading} class="heading">{words.cases}</svelte:element>
 		{#each cases as errorCase, i (i)}
-			<Case {errorCase} {words} {page} isOpen={hasOneWay || (page !== '' && errorCase.isExample)} {command} {change} />
+			{@const isOpen = hasOneWay || (page !== '' && errorCase.isExample)}
+			<Case {errorCase} {uncopyable} {words} {page} {isOpen} {command} {lesson} />
 		{/each}
+	{/if}
+	{#if example}
+		<div class="repair">
+			<svelte:element this={heading} class="heading">{words.repair}</svelte:element>
+			{#if isRepairShown}<Repair {example} {words} {command} {change} />
+			{:else}<p class="aside">{words.onlyInExample}</p>{/if}
+		</div>
 	{/if}
 </div>
 
@@ -77,5 +84,26 @@
 	.aside {
 		color: var(--ink-2);
 		font-size: 0.9em;
+	}
+
+	.repair {
+		margin-top: 0.75rem;
+		padding: 0 0.75rem 0.75rem;
+		border: 1px dashed var(--line-2);
+		border-radius: 6px;
+	}
+
+	/* Safari needs the prefix, and errors.html gets these styles as they're written. */
+	div :global(.uncopyable),
+	div :global(.uncopyable code) {
+		-webkit-user-select: none;
+		user-select: none;
+	}
+
+	/* Paper and PDF files have no simulation, and can't prevent copying. */
+	@media print {
+		.repair {
+			display: none;
+		}
 	}
 </style>

@@ -29,27 +29,29 @@ export const errors = {
 	causes: 'Usual causes',
 	first: 'Run this first',
 	fix: 'The fix',
-	inExample: 'This fixes the example. Your names and values will differ.',
-	edit: 'Edit `{file}` on {machine}, and keep its other lines:',
+	repair: 'What repairs our example',
+	inExample:
+		"We don't know your servers, so you can only copy commands that change nothing. Try the others in the example.",
+	onlyInExample: 'This repair deletes data, so its commands are only in the simulated cluster.',
+	edit: 'These lines change in `{file}` on {machine}:',
 	before: 'Before',
 	after: 'After',
-	add: 'Add',
+	add: 'Added',
 	cautions: {
+		tasks:
+			'On your own swarm, such a change can replace tasks. A new task gets empty anonymous volumes, and only finds a named volume on the same node. `docker ps --no-trunc --format "{{.Names}} {{.Mounts}}"` lists the mounts on a node, with 64 hex digits for an anonymous volume.',
 		update:
-			'An update can replace tasks, so tie a database to the node with its named volume. If the last deploy failed, correct that too, or more replicas stop. In a stack, put the change into its file.',
+			'Pull a new image before you update to it. If the last deploy failed, correct that too, or more replicas stop. In a stack, put the change into its file.',
 		deploy:
-			'Use your usual stack name, variables and options, such as `--with-registry-auth`. Deploying a broken version again can stop more replicas.'
+			'If `docker compose ls` still lists the app, stop it before you deploy, or two databases can run on the same files. Use your usual stack name, variables and options, such as `--with-registry-auth`. Deploying a broken version again can stop more replicas.'
 	},
 	cases: 'Which case is yours?',
-	steps: "Run these as root, in this order, and with your own names. Stop at any error that the step doesn't mention.",
+	checks: 'These checks change nothing. Run them as root, with your own names.',
 	exampleCase: 'The example cluster has this case.',
-	shows: 'Only go on if you see `{words}`.',
+	shows: "If you don't see `{words}`, this isn't your case.",
 	warning: 'Careful:',
-	each: {
-		node: 'Do this on every node.',
-		manager: 'Do this on every manager.',
-		locked: 'Do this on every manager that says `locked`.'
-	},
+	guide: "Read Docker's guide",
+	lesson: 'Rehearse in our lesson',
 	wait: 'Give the swarm up to half a minute.',
 	waitFor: 'Wait about {seconds} seconds.',
 	retry: 'Then try again:',

@@ -27,26 +27,28 @@ export const errors: ErrorTexts = {
 	causes: '常见原因',
 	first: '先执行这条命令',
 	fix: '解决办法',
-	inExample: '下面是示例的解决办法，名称和取值要换成你自己的。',
-	edit: '编辑 {machine} 上的 `{file}`，其他行保持不变：',
+	repair: '示例是怎么修好的',
+	inExample: '我们不了解你的服务器，所以只有不做任何修改的命令才能复制。其余的命令可以到示例里试。',
+	onlyInExample: '这个修复过程会删除数据，所以命令只在模拟集群里提供。',
+	edit: '{machine} 上的 `{file}` 改了这几行：',
 	before: '修改前',
 	after: '修改后',
-	add: '添加',
+	add: '新增',
 	cautions: {
+		tasks:
+			'在你自己的集群上，这类修改可能替换任务。新任务的匿名卷是空的，具名卷也只有在原节点上才找得到。`docker ps --no-trunc --format "{{.Names}} {{.Mounts}}"` 会列出本节点的挂载，名称是 64 位十六进制数的就是匿名卷。',
 		update:
-			'更新可能替换任务，所以数据库要限定在具名卷所在的节点上。上次部署失败的话要一并改正，否则会有更多副本停止。服务属于 stack 时，把修改写进 stack 文件。',
-		deploy: '沿用你平时的 stack 名、变量和选项，例如 `--with-registry-auth`。再次部署有问题的版本，可能让更多副本停止。'
+			'换镜像之前，先确认它能拉取到。上次部署失败的话要一并改正，否则会有更多副本停止。服务属于 stack 时，把修改写进 stack 文件。',
+		deploy:
+			'如果 `docker compose ls` 里还有这个应用，部署前先停掉它，否则两个数据库可能同时读写同一份文件。沿用你平时的 stack 名、变量和选项，例如 `--with-registry-auth`。再次部署有问题的版本，可能让更多副本停止。'
 	},
 	cases: '你属于哪种情况？',
-	steps: '以 root 身份按顺序执行，名称换成你自己的。遇到步骤里没提到的报错就先停下。',
+	checks: '这些检查不会做任何修改。以 root 身份执行，名称换成你自己的。',
 	exampleCase: '示例集群就是这种情况。',
-	shows: '看到 `{words}` 才能继续。',
+	shows: '没看到 `{words}`，就不是这种情况。',
 	warning: '注意：',
-	each: {
-		node: '每个节点都要执行。',
-		manager: '每个管理节点都要执行。',
-		locked: '每个显示 `locked` 的管理节点都要执行。'
-	},
+	guide: '阅读 Docker 官方指南（英文）',
+	lesson: '先在课程里演练',
 	wait: '等集群完成调整，最多半分钟。',
 	waitFor: '等待约 {seconds} 秒。',
 	retry: '然后再试一次：',

@@ -1,9 +1,21 @@
+import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
+import { changesNothing } from '../../../src/core/lesson/script/command-effects.ts';
 import { errors as words } from '../../../src/languages/en/errors.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
+
+/** Returns the text that a reader gets by opening everything in an element, and selecting all of it. */
+const selectAll = (page: Page, selector: string): Promise<string> =>
+	page.evaluate((root) => {
+		for (const details of document.querySelectorAll<HTMLDetailsElement>(`${root} details`)) details.open = true;
+		getSelection()!.selectAllChildren(document.querySelector(root)!);
+		const text = getSelection()!.toString();
+		getSelection()!.removeAllRanges();
+		return text;
+	}, selector);
 
 it('finds a pasted error and opens a cluster that has it, where the fix works and other errors link to their help', async () => {
 	const page = await site.open('#/');
@@ -19,6 +31,9 @@ it('finds a pasted error and opens a cluster that has it, where the fix works an
 	await page.reload();
 	await page.locator('#lesson .command').first().waitFor();
 	await shows(page, 'mgr1', "port '80' is already in use");
+	const copied = await selectAll(page, '#lesson');
+	expect(copied).toContain('docker service ls --filter');
+	expect(copied).not.toMatch(/docker service (?:update -d|create -d --name old)/);
 	for (const card of await page.locator('#lesson .command').all()) {
 		await card.locator('button.body').click();
 		await card.and(page.locator('.typed')).waitFor();
@@ -65,8 +80,17 @@ it('can be read on a phone without JavaScript', async () => {
 		/does not have a leader[^]*常见原因[^]*systemctl start docker/
 	);
 	expect(await page.locator('#compose-version').innerText()).toMatch(
-		/修改前\s+version: "2.4"\s+修改后\s+version: "3.8"\s+注意/
+		/修改前\s+version: "2.4"\s+修改后\s+version: "3.8"\s+然后再试一次/
 	);
+	expect(await page.locator('#compose-version').innerText()).toMatch(/注意[^]*docker compose ls[^]*示例是怎么修好的/);
+	const copied = await selectAll(page, 'main');
+	const commands = [...copied.matchAll(/^(?:\w+\$ )?((?:docker|systemctl|echo|ufw|mkdir) [ -~]*)$/gm)].map(
+		([, line]) => line!
+	);
+	expect(commands.length).toBeGreaterThan(50);
+	expect(commands.filter((line) => !changesNothing(line))).toEqual([]);
+	expect(copied).not.toContain('docker swarm leave、');
+	expect(await page.locator('main').textContent()).not.toMatch(/\$ docker swarm leave|\btar -x|\brm -r|\bmv /);
 	expect(await page.locator('textarea').isVisible()).toBe(false);
 	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });

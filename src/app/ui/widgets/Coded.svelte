@@ -1,9 +1,17 @@
 <!-- @component Renders text, formatting the parts between backticks as code. -->
 <script lang="ts">
-	let { text }: { text: string } = $props();
+	interface Props {
+		text: string;
+		/** The pieces of code that get the class `uncopyable`. */
+		uncopyable?: readonly string[];
+	}
+
+	let { text, uncopyable }: Props = $props();
 </script>
 
-{#each text.split('`') as piece, i (i)}{#if i % 2 === 1}<code class:flag={/^-\S{1,24}$/.test(piece)}>{piece}</code
+{#each text.split('`') as piece, i (i)}{#if i % 2 === 1}<code
+			class:flag={/^-\S{1,24}$/.test(piece)}
+			class:uncopyable={uncopyable?.includes(piece)}>{piece}</code
 		>{:else}{piece}{/if}{/each}
 
 <style>

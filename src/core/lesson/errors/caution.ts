@@ -1,7 +1,7 @@
-/** The kinds of command whose risks are the same in every entry, so that the page states them above the command. */
-type Caution = 'update' | 'deploy';
+/** The risks that are the same in every entry, so that the page states them above the example's repair. */
+type Caution = 'tasks' | 'update' | 'deploy';
 
-export function cautionFor(command: string): Caution | undefined {
-	if (command.startsWith('docker service update ')) return 'update';
-	return command.startsWith('docker stack deploy ') ? 'deploy' : undefined;
+export function cautionsFor(command: string): Caution[] {
+	if (command.includes('docker service update ')) return ['tasks', 'update'];
+	return command.includes('docker stack deploy ') ? ['tasks', 'deploy'] : [];
 }

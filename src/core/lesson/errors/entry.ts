@@ -27,39 +27,41 @@ export interface ErrorEntry {
 	priority: number;
 	/** URL of a public report of this error. */
 	source: string;
-	/** The first command to run when diagnosing the error. */
+	/** The first command to run when diagnosing the error. It changes nothing. */
 	first: LessonCommand;
-	/** Causes that need their own steps or have their own entry. Risky commands may only appear here. */
+	/** Causes that need their own checks or have their own entry. */
 	cases: ErrorCase[];
 	/** Reproduces the error. Undefined if Swarmlab can't simulate it. */
 	example?: ErrorExample;
 	text: { title: string; causes: string[]; first: string; fix: string };
+	/** The example's commands and the code in the texts that may change something, so that readers can't select them. */
+	uncopyable: string[];
 }
 
-/** One cause of an error, with either the steps that fix it or a link to the entry that has them. */
+/** One cause of an error, with either its checks and advice, or a link to the entry that has them. */
 export interface ErrorCase {
 	/** Says when this case applies. */
 	text: string;
-	steps: ErrorStep[];
 	see?: { id: string; title: string };
-	/** True if the example cluster has this cause, in which case these steps are its `fix`. */
+	checks: ErrorCheck[];
+	advice?: string;
+	/** What a repair destroys or interrupts. */
+	warning?: string;
+	/**
+	 * Set if a repair deletes, overwrites or restores something. `url` leads to Docker's documentation, and `lesson` is
+	 * where readers can rehearse, such as `deep-dive-backup/force`.
+	 */
+	guide?: { url: string; lesson: string };
+	/** True if the example cluster has this cause. */
 	isExample: boolean;
 }
 
-export const STEP_TYPES = ['check', 'backup', 'run'] as const;
-/** The groups of machines on which a step can be repeated. `locked` means the managers that need the unlock key. */
-export const STEP_GROUPS = ['node', 'manager', 'locked'] as const;
-
-export interface ErrorStep {
-	type: (typeof STEP_TYPES)[number];
+/** A command that changes nothing, and tells readers whether a case is theirs. */
+export interface ErrorCheck {
 	text: string;
-	actions: Action[];
-	/** For a check, the words that it must print. Otherwise, the reader has to stop. */
-	shows?: string;
-	/** What the commands destroy or interrupt. */
-	warning?: string;
-	/** Set if the reader has to repeat the step on every machine of this group. */
-	each?: (typeof STEP_GROUPS)[number];
+	command: LessonCommand;
+	/** The words that the command prints in this case. */
+	shows: string;
 }
 
 /** A small cluster, with commands that reproduce an error and then fix it. */

@@ -1,7 +1,7 @@
 import { LANGUAGES, type Language } from '../../locale/languages.ts';
-import type { Action } from '../lesson-types.ts';
+import type { LessonCommand } from '../lesson-types.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
-import { STEP_GROUPS, STEP_TYPES, type ErrorCase, type ErrorStep } from './entry.ts';
+import type { ErrorCase, ErrorCheck } from './entry.ts';
 
 /** A case's `see` key, before the entry that it names has been looked up. */
 export interface Link {
@@ -17,33 +17,37 @@ export interface Link {
 export function readCase(
 	node: YamlNode,
 	language: Language,
-	readScript: (script: YamlNode, isExample: boolean) => Action[],
+	readCommand: (script: YamlNode, isExample: boolean) => LessonCommand,
 	links: Link[]
 ): ErrorCase {
-	node.map([...LANGUAGES, 'see', 'steps', 'example']);
-	if (node.has('see') === node.has('steps')) node.fail('a case needs either `steps` or `see`.');
+	node.map([...LANGUAGES, 'see', 'example', 'checks', 'advice', 'warning', 'guide', 'lesson']);
+	if (node.has('see') === node.has('advice')) node.fail('a case needs either `advice` or `see`.');
 	const isExample = node.get('example', false).boolean();
-	const steps = node
-		.get('steps', [])
-		.list()
-		.map((step) => readStep(step, language, (script) => readScript(script, isExample)));
-	const read: ErrorCase = { text: node.need(language).string(), steps, isExample };
+	const textOf = (key: string): string => node.get(key).map(LANGUAGES).need(language).string();
+	const readCheck = (check: YamlNode): ErrorCheck => ({
+		text: check
+			.map(['run', 'shows', ...LANGUAGES])
+			.need(language)
+			.string(),
+		command: readCommand(check.need('run'), isExample),
+		shows: check.need('shows').string()
+	});
+	const read: ErrorCase = {
+		text: node.need(language).string(),
+		checks: node.get('checks', []).list().map(readCheck),
+		...(node.has('advice') && { advice: textOf('advice') }),
+		...(node.has('warning') && { warning: textOf('warning') }),
+		...((node.has('guide') || node.has('lesson')) && { guide: readGuide(node) }),
+		isExample
+	};
 	if (node.has('see')) links.push({ from: read, to: node.get('see') });
 	return read;
 }
 
-function readStep(node: YamlNode, language: Language, readScript: (script: YamlNode) => Action[]): ErrorStep {
-	node.map([...STEP_TYPES, 'shows', 'each', 'warning', ...LANGUAGES]);
-	const [type, ...others] = STEP_TYPES.filter((key) => node.has(key));
-	if (type === undefined || others.length > 0) return node.fail(`a step needs one of ${STEP_TYPES.join(', ')}.`);
-	if (node.has('shows') !== (type === 'check'))
-		node.fail('every `check`, and no other step, needs `shows`: the words that let the reader go on.');
-	return {
-		type,
-		text: node.need(language).string(),
-		actions: readScript(node.get(type)),
-		...(node.has('shows') && { shows: node.get('shows').string() }),
-		...(node.has('warning') && { warning: node.get('warning').map(LANGUAGES).need(language).string() }),
-		...(node.has('each') && { each: node.get('each').oneOf('a group of machines', STEP_GROUPS) })
-	};
+function readGuide(node: YamlNode): NonNullable<ErrorCase['guide']> {
+	if (!['guide', 'lesson', 'warning'].every((key) => node.has(key)))
+		node.fail('a repair that can cost data needs all of `warning`, `guide` and `lesson`.');
+	const url = node.get('guide').string();
+	if (!url.startsWith('https://docs.docker.com/')) node.get('guide').fail('`guide` must be a page of docs.docker.com.');
+	return { url, lesson: node.get('lesson').string() };
 }

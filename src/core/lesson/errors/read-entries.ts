@@ -4,12 +4,15 @@ import { CLUSTER_KEYS, clusterShape } from '../parse/cluster-yaml.ts';
 import type { Action, LessonCommand } from '../lesson-types.ts';
 import { Mistakes } from '../parse/mistakes.ts';
 import { isMap } from '../yaml/read-yaml.ts';
+import { changesNothing } from '../script/command-effects.ts';
 import { ScriptFences } from '../script/script-fences.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
 import type { ErrorCase, ErrorEntry, ErrorExample, ErrorTopic } from './entry.ts';
 import { readCase, type Link } from './read-case.ts';
+import { isRoutine } from './routine.ts';
 import { tokenizeMessage } from './tokenize.ts';
+import { uncopyableIn } from './uncopyable.ts';
 
 const EXAMPLE_KEYS = ['cluster', 'setup', 'probe', 'fix', 'retry', 'works'];
 const KEYS = ['id', 'messages', 'priority', 'source', 'first', 'cases', ...EXAMPLE_KEYS, ...LANGUAGES];
@@ -58,19 +61,20 @@ class EntryBlock extends YamlBlock {
 		const cases = this.node('cases').isGiven
 			? this.node('cases')
 					.list()
-					.map((node) => readCase(node, language, (script, isExample) => this.fixActions(script, isExample), links))
+					.map((node) => readCase(node, language, (script, isExample) => this.check(script, isExample), links))
 			: [];
-		return {
+		const entry = {
 			id,
 			topic,
 			messages: this.messages(),
 			priority,
 			source,
-			first: this.command('first'),
+			first: this.check(this.node('first'), true),
 			cases,
 			...(EXAMPLE_KEYS.some((key) => this.get(key) !== undefined) && { example: this.example(cases) }),
 			text: this.texts(language)
 		};
+		return { ...entry, uncopyable: uncopyableIn(entry) };
 	}
 
 	private messages(): string[] {
@@ -85,21 +89,21 @@ class EntryBlock extends YamlBlock {
 	}
 
 	private example(cases: readonly ErrorCase[]): ErrorExample {
-		const probe = this.command('probe');
+		const probe = this.command(this.node('probe'));
 		const hasRetry = this.get('retry') !== undefined;
-		const fixes = cases
-			.filter(({ isExample }) => isExample)
-			.map(({ steps }) => steps.flatMap(({ actions }) => actions));
-		if (this.node('fix').isGiven) fixes.push(this.fixActions(this.node('fix'), true));
-		if (fixes.length > 1) this.fail('cases', 'an example has one fix: either `fix`, or one case with `example: true`.');
-		const [fix = []] = fixes;
+		const fix = this.actions('fix');
+		if (fix.some(({ type }) => type === 'fault'))
+			this.fail('fix', 'readers repeat the fix, so it can only have commands, file changes, `# wait` and `# until`.');
+		const drastic = fix.find((action) => action.type === 'command' && !isRoutine(action.text));
+		if (drastic?.type === 'command' && !cases.some(({ isExample, guide }) => isExample && guide))
+			this.fail('fix', `\`${drastic.text}\` may delete data, so it needs a case with \`example: true\` and \`guide\`.`);
 		if (fix.length === 0 && !hasRetry) this.fail('probe', 'an example needs `fix`, `retry` or both.');
 		return {
 			start: { version: 1, seed: 1, era: '29', cluster: this.cluster(), lesson: '', inputs: [], end: 0 },
 			setup: this.actions('setup'),
 			probe,
 			fix,
-			retry: hasRetry ? this.command('retry') : probe,
+			retry: hasRetry ? this.command(this.node('retry')) : probe,
 			works: this.get('works') === undefined ? '' : this.need('works', 'text that the probe prints after the fix')
 		};
 	}
@@ -124,18 +128,21 @@ class EntryBlock extends YamlBlock {
 			.map(({ action }) => action);
 	}
 
-	private fixActions(node: YamlNode, isExample: boolean): Action[] {
-		const actions = this.script(node, isExample);
-		if (actions.some(({ type }) => type === 'fault'))
-			node.fail('readers repeat the fix, so it can only have commands, file changes, `# wait` and `# until`.');
-		return actions;
+	private command(node: YamlNode, isExample = true): LessonCommand {
+		const [action, ...more] = node.isGiven ? this.script(node, isExample) : [];
+		if (action?.type !== 'command' || more.length > 0)
+			return node.fail(`\`${node.name}\` must be one command, such as \`mgr1$ docker node ls\`.`);
+		return { node: action.node, text: action.text };
 	}
 
-	private command(key: string): LessonCommand {
-		const [action, ...more] = this.actions(key);
-		if (action?.type !== 'command' || more.length > 0)
-			this.fail(key, `\`${key}\` must be one command, such as \`mgr1$ docker node ls\`.`);
-		return { node: action.node, text: action.text };
+	/** Reads a command that readers run on their own servers. */
+	private check(node: YamlNode, isExample: boolean): LessonCommand {
+		const command = this.command(node, isExample);
+		if (!changesNothing(command.text))
+			node.fail(
+				"readers copy this command, so it must be known to change nothing. Changes go into the example's `fix`."
+			);
+		return command;
 	}
 
 	private texts(language: Language): ErrorEntry['text'] {
