@@ -82,7 +82,7 @@ export interface HelpRequest extends Upload {
 }
 
 export interface LatestHandIn extends Upload {
-	/** The learner's earlier files that have work which this one lacks, newest first. */
+	/** The learner's earlier files that may have the best work in a lesson, newest first. */
 	earlier?: Upload[];
 }
 

@@ -5,7 +5,7 @@ import { classCsv } from '../classroom/table/csv.ts';
 import { dateOf } from '../classroom/table/date-of.ts';
 import { tableOf } from '../classroom/table/entries.ts';
 import { commonAssignment, markAll, replaysOf, type Replay } from '../classroom/table/marking.ts';
-import type { Replayed } from '../classroom/table/other-files.ts';
+import type { Replayed } from '../classroom/table/best-work.ts';
 import { progressOf, rowsOf } from '../classroom/table/rows.ts';
 import { reportKey } from '../classroom/uploads/report-keys.ts';
 import type { Report } from '../classroom/uploads/report.ts';
@@ -18,7 +18,7 @@ import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { Course } from './grade/course.ts';
-import { gradescopeFailure, gradescopeResults, gradescopeUngraded, readUploader } from './grade/gradescope.ts';
+import { gradescopeFailure, gradescopeResults, gradescopeUngraded, readMetadata } from './grade/gradescope.ts';
 import { isClassFile, readLiveClass } from './grade/live-class.ts';
 import { readSubmissions } from './grade/submissions.ts';
 import { marksText, printable } from './grade/marks-text.ts';
@@ -34,7 +34,11 @@ export const GRADE_OPTIONS: readonly OptionRow[] = [
 	{ name: 'lessons', value: 'DIR', text: "folder with your own lessons, besides Swarmlab's course" },
 	{ name: 'csv', value: 'FILE', text: 'also write the marks for a spreadsheet' },
 	{ name: 'gradescope', value: 'FILE', text: "also write Gradescope's results.json, for one learner" },
-	{ name: 'metadata', value: 'FILE', text: "Gradescope's submission_metadata.json, to check whose file it is" },
+	{
+		name: 'metadata',
+		value: 'FILE',
+		text: "Gradescope's submission_metadata.json, for the learner's name and earlier scores"
+	},
 	{
 		name: 'seconds',
 		value: 'N',
@@ -86,7 +90,7 @@ async function gradeWith(options: Options): Promise<number> {
 	const own = options.has('assignment') ? parseAssignment(options.text('assignment', ''), known) : undefined;
 	if (options.has('gradescope') && !own)
 		throw new UsageError("--gradescope needs --assignment, or else each learner's file would say what's graded");
-	const withUploader = options.has('metadata') ? readUploader(options.text('metadata', '')) : undefined;
+	const metadata = options.has('metadata') ? readMetadata(options.text('metadata', '')) : undefined;
 	const course = new Course([...options.all('lessons'), COURSE]);
 	const added = tableOf(classes.flatMap(({ entries }) => entries));
 	const named = readSubmissions(
@@ -103,7 +107,7 @@ async function gradeWith(options: Options): Promise<number> {
 	const assignment = set ?? inFiles ?? commonAssignment(reports);
 	reports.push(...classes.flatMap((one) => one.reportsFor(assignment)));
 	const isForOne = options.has('gradescope');
-	const files = withUploader ? reports.map(withUploader) : reports;
+	const files = metadata ? reports.map(metadata.withUploader) : reports;
 	if (isForOne) checkOneLearner(files);
 	// Without metadata, only a common label keeps the files from two browsers in one row.
 	const decisions = isForOne ? new Map(files.map((file) => [reportKey(file), { label: 'upload' }])) : added.decisions;
@@ -135,7 +139,8 @@ async function gradeWith(options: Options): Promise<number> {
 				taught
 			)
 		);
-	if (isForOne) write(options.text('gradescope', ''), gradescopeResults(marked[0], lessons, refused));
+	if (isForOne)
+		write(options.text('gradescope', ''), gradescopeResults(marked[0], lessons, refused, metadata?.earlier));
 	else if (marked.length === 0) throw new InputError('there is no progress file or code in what you named');
 	return interruption.signal.aborted ? INTERRUPTED : 0;
 }

@@ -19,7 +19,7 @@ import { taughtLessons } from '../../src/classroom/table/class-work.ts';
 import { classCsv } from '../../src/classroom/table/csv.ts';
 import { split } from '../../src/classroom/table/decisions.ts';
 import { commonAssignment, markAll } from '../../src/classroom/table/marking.ts';
-import type { Replayed } from '../../src/classroom/table/other-files.ts';
+import type { Replayed } from '../../src/classroom/table/best-work.ts';
 import { rowsOf } from '../../src/classroom/table/rows.ts';
 import type { Report } from '../../src/classroom/uploads/report.ts';
 import { assignedSeed, assignmentKey, type Assignment } from '../../src/core/grading/assignment.ts';

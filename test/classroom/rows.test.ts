@@ -59,7 +59,7 @@ it("a student number identifies a learner, but a mistyped one doesn't replace an
 		{ 'Student number': '17', Findings: '' },
 		{ 'Student number': "'007", Findings: '' }
 	]);
-	expect(labelsOf(li, file('Nina Li', 'b', { number: '17' }))).toEqual(['Li Na (17)']);
+	expect(labelsOf(li, file('Nina Li', 'b', { number: '17', savedAt: 0 }))).toEqual(['Li Na (17)']);
 	expect(labelsOf(li, file('Ben', 'b', { number: '17' }))).toEqual(['Li Na (17)', 'Ben (17)']);
 });
 

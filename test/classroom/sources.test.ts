@@ -4,13 +4,16 @@ import { expect, it } from 'vitest';
 import { readCode, writeCode } from '../../src/classroom/progress/code.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
 import { claimedSteps, hasRecordedWork } from '../../src/classroom/progress/recorded-work.ts';
-import { merge } from '../../src/classroom/table/decisions.ts';
+import { correct, merge } from '../../src/classroom/table/decisions.ts';
 import { markAll, replaysOf } from '../../src/classroom/table/marking.ts';
-import type { Replayed } from '../../src/classroom/table/other-files.ts';
+import type { Replayed } from '../../src/classroom/table/best-work.ts';
 import { rowsOf } from '../../src/classroom/table/rows.ts';
+import { statusOf } from '../../src/classroom/table/status.ts';
 import type { Report } from '../../src/classroom/uploads/report.ts';
 import { assignedSeed } from '../../src/core/grading/assignment.ts';
-import type { ReplayResult } from '../../src/core/grading/attempt.ts';
+import type { Doubt, ReplayResult } from '../../src/core/grading/attempt.ts';
+import type { Mark, Verdict } from '../../src/core/grading/marks.ts';
+import { byTier } from '../tiers.ts';
 
 const WEEK = { class: 'Networks', title: 'Week 3', due: 99, lessons: ['one', 'two'] };
 const STEPS = ['a', 'b', 'c', 'd'];
@@ -86,65 +89,129 @@ it.each<[string, Partial<Report>]>([
 	expect(marks([SOLVED, file(100, {}, more)])).toEqual(['verified 10 0']);
 });
 
-it('each lesson comes from the newest file that has begun it, in any order of the files', () => {
-	const work = fc.dictionary(fc.constantFrom(...WEEK.lessons), fc.nat(4));
-	const files = fc.uniqueArray(fc.tuple(fc.nat(98), work), { minLength: 1, selector: ([savedAt]) => savedAt });
-	let lower = 0;
-	const property = fc.property(files, (all) => {
-		const rows = rowsOf({ reports: all.map(([savedAt, own]) => file(savedAt, own)) }, WEEK).rows;
-		const { mark } = markAll(WEEK, LESSONS, rows, confirming)[0]!;
-		for (const [i, lesson] of WEEK.lessons.entries()) {
-			const steps = all.toSorted(([a], [b]) => b - a).map(([, own]) => own[lesson] ?? 0);
-			const [points, most] = [2.5 * (steps.find(Boolean) ?? 0), 2.5 * Math.max(...steps)];
-			expect(mark.lessons[i]!.points).toBe(points);
-			expect(mark.findings.filter((one) => one.kind === 'fewerPoints' && one.lesson === lesson)).toMatchObject(
-				most > points ? [{ counted: { points }, other: { points: most } }] : []
-			);
-			lower += Number(most > points);
+it('starting a lesson again at home costs no points, and asks the teacher nothing', () => {
+	const reports = [file(1, { one: 4, two: 2 }), file(2, { two: 1 })];
+	const [marked] = markAll(WEEK, LESSONS, rowsOf({ reports }, WEEK).rows, confirming);
+	expect([marked!.mark.points, marked!.mark.findings, statusOf(marked!, true)]).toEqual([15, [], 'graded']);
+});
+
+/** One lesson in a random file: the steps that it claims, those that a replay confirms, and the solutions seen. */
+const randomWork = fc.record({
+	claimed: fc.nat(4),
+	lost: fc.constantFrom(0, 0, 0, 1, 4),
+	assisted: fc.subarray(STEPS, { maxLength: 2 }),
+	// The lesson had two steps in its edition "short".
+	edition: fc.constantFrom('long', 'long', 'short')
+});
+const randomFiles = fc.array(
+	fc.tuple(fc.integer({ min: 95, max: 103 }), fc.dictionary(fc.constantFrom(...WEEK.lessons), randomWork)),
+	{
+		minLength: 2,
+		maxLength: 5
+	}
+);
+
+it("each lesson has its best file's points, so another file never lowers a mark, and their order doesn't matter", () => {
+	const counts = { files: 0, newestIsWorse: 0, late: 0 };
+	const property = fc.property(randomFiles, (all) => {
+		const results = new Map<Report, Record<string, ReplayResult>>();
+		const reports = all.map(([savedAt, work], i) => {
+			const [lessons, attempts, replays]: [
+				Record<string, Progress>,
+				Record<string, unknown>,
+				Record<string, ReplayResult>
+			] = [{}, {}, {}];
+			for (const [id, { claimed, lost, assisted, edition }] of Object.entries(work)) {
+				const steps = STEPS.slice(0, edition === 'short' ? 2 : 4);
+				const length = Math.min(claimed, steps.length);
+				const done = steps.slice(0, Math.max(0, length - lost));
+				lessons[id] = ticks(length, { assisted });
+				attempts[id] = [{ ...attempt(length, `typed in ${i}`), edition }];
+				const doubts: Doubt[] = done.length < length ? [{ kind: 'simulation' }] : [];
+				replays[id] = { done, steps, assisted: [], doubts, rhythm: [] };
+			}
+			const report = file(savedAt, {}, { source: `${i}.json`, lessons, attempts });
+			results.set(report, replays);
+			return report;
+		});
+		const markOf = (files: Report[]): Mark => {
+			// Only give the results that were asked for, as the class page and `swarmlab grade` do.
+			const finished = new Map<Report, Record<string, ReplayResult>>();
+			const replayed: Replayed = (report) => finished.get(report) ?? {};
+			const { rows } = rowsOf({ reports: files }, WEEK);
+			for (let round = 0; round < files.length; round++)
+				for (const { report, lesson } of replaysOf(WEEK, LESSONS, rows, replayed))
+					finished.set(report, { ...replayed(report), [lesson]: results.get(report)![lesson]! });
+			return markAll(WEEK, LESSONS, rows, replayed)[0]!.mark;
+		};
+		const mark = markOf(reports);
+		expect(markOf(reports.toReversed())).toEqual(mark);
+		expect(mark.points).toBeGreaterThanOrEqual(markOf(reports.slice(1)).points!);
+		const alone = reports.toSorted((a, b) => b.savedAt - a.savedAt).map((one) => markOf([one]).lessons);
+		for (const [i, { points }] of mark.lessons.entries()) {
+			expect(points).toBe(Math.max(...alone.map((lessons) => lessons[i]!.points!)));
+			counts.newestIsWorse += Number(alone[0]![i]!.points! < points!);
 		}
+		const onTime = reports.filter(({ savedAt }) => savedAt <= WEEK.due);
+		if (mark.points! > (onTime.length > 0 ? markOf(onTime).points! : 0)) {
+			expect(mark.findings).toContainEqual({ kind: 'late' });
+			counts.late++;
+		}
+		counts.files += reports.length;
 	});
-	fc.assert(property, { seed: 1 });
-	console.log(`${lower} lessons in which newer work was worth less`);
-	expect(lower).toBeGreaterThan(0);
-});
-
-it('new work after the due date is late, and both marks are shown if a solution was viewed since', () => {
-	expect(marks([SOLVED, file(100, { two: 1 })])).toEqual(['verified 10 2.5 late otherFile']);
-	const seen = file(2, { one: 4 }, { lessons: { one: ticks(4, { assisted: ['d'] }) } });
-	expect(marks([SOLVED, seen])).toEqual(['verified 7.5 0 fewerPoints']);
-});
-
-/** Returns a file with work in lesson "one" that was done at `at`. Only files since 1.8.0 are `stamped`. */
-const worked = (savedAt: number, at: number, steps: number, stamped: boolean): Report =>
-	file(
-		savedAt,
-		{},
-		{
-			lessons: { one: ticks(steps, { reached: { a: stamped ? 1 : at } }) },
-			attempts: { one: [{ ...attempt(steps, `typed at ${at}`), ...(stamped && { at }) }] }
-		}
+	fc.assert(property, { seed: Number(process.env['SEED'] ?? 1), numRuns: byTier(100, 5000) });
+	console.log(
+		`${counts.files} files, ${counts.newestIsWorse} lessons whose newest file isn't the best, ${counts.late} late rows`
 	);
-
-it.each([false, true])('handing old work in again replaces no newer work, and is not late (stamped: %s)', (stamped) => {
-	const [inClass, atHome, again] = [
-		worked(11, 10, 2, stamped),
-		worked(21, 20, 4, stamped),
-		worked(100, 10, 2, stamped)
-	];
-	expect(marks([inClass, atHome, again])).toEqual(['verified 10 0']);
-	expect(marks([atHome, again])).toEqual(['verified 10 0']);
-	expect(marks([inClass, again])).toEqual(['verified 5 0']);
-	expect(marks([inClass, worked(100, 100, 2, stamped)])).toEqual(['verified 5 0 late']);
+	for (const count of Object.values(counts)) expect(count).toBeGreaterThan(0);
 });
 
-it('newer work that is worth less only replaces the last file in new homework, if its time is known', () => {
-	const marksFor = (startsFresh: boolean, stamped: boolean): string[] => {
-		const reports = [worked(30, 10, 4, stamped), worked(21, 20, 2, stamped)];
-		return marks(reports, confirming, rowsOf({ reports }, { ...WEEK, startsFresh }).rows);
+it('a row is only late if a late file is worth more', () => {
+	expect(marks([SOLVED, file(100, { two: 1 })])).toEqual(['verified 10 2.5 late otherFile']);
+	const lateFiles = [1, 2, 3].map((steps) => file(100, { one: steps }));
+	expect(lateFiles.flatMap((late) => marks([file(1, { one: 2 }), late]))).toEqual([
+		'verified 5 0',
+		'verified 5 0',
+		'verified 7.5 0 late'
+	]);
+});
+
+it('steps whose solution was seen make no file better, and take nothing from an earlier one', () => {
+	const seen = (...assisted: string[]): Report => file(2, { one: 4 }, { lessons: { one: ticks(4, { assisted }) } });
+	expect(marks([SOLVED, seen('d')])).toEqual(['verified 10 0']);
+	expect(marks([file(1, { one: 2 }), seen('b', 'c', 'd')])).toEqual(['verified 5 0']);
+	expect(marks([file(1, { one: 2 }), seen('d')])).toEqual(['verified 7.5 0']);
+});
+
+it.each<[Doubt, Verdict]>([
+	[{ kind: 'inputs' }, 'forged'],
+	[{ kind: 'seed', seed: 1 }, 'unverified'],
+	[{ kind: 'unreadable' }, 'damaged'],
+	[{ kind: 'missed', steps: 3 }, 'mismatch'],
+	[{ kind: 'edition' }, 'partly'],
+	[{ kind: 'busy' }, 'ungraded']
+])('a late file that claims more with the doubt %j displaces nothing, and the teacher is asked', (doubt, verdict) => {
+	const reports = [file(1, { one: 2 }), file(100, { one: 4 })];
+	const replayed: Replayed = (report) =>
+		report === reports[1] ? { one: { done: ['a'], assisted: [], doubts: [doubt], rhythm: [] } } : confirming(report);
+	const [marked] = markAll(WEEK, LESSONS, rowsOf({ reports }, WEEK).rows, replayed);
+	expect(marked!.mark).toMatchObject({
+		verdict: 'verified',
+		points: 5,
+		findings: [{ kind: 'unconfirmedFile', file: { source: '100.json' }, verdict }]
+	});
+	expect([marked!.report, statusOf(marked!, true)]).toEqual([reports[0], 'look']);
+});
+
+it("the teacher's mark only needs another look if a file that came afterwards counts", () => {
+	const before = [file(5, { one: 2 }), file(6, { one: 1 })];
+	const change = correct(rowsOf({ reports: before }, WEEK).rows[0]!, WEEK, { verdict: 'verified', note: '' });
+	const statusWith = (added: Report): unknown => {
+		const { rows } = rowsOf({ reports: [...before, added] }, WEEK, new Map(change(new Map())));
+		return statusOf(markAll(WEEK, LESSONS, rows, confirming)[0]!, true);
 	};
-	expect(marksFor(true, true)).toEqual(['verified 5 0 fewerPoints']);
-	for (const kept of [marksFor(false, true), marksFor(false, false), marksFor(true, false)])
-		expect(kept).toEqual(['verified 10 0']);
+	const added = [file(7, { one: 1 }), file(7, { one: 3 }), file(1, { two: 1 })];
+	expect(added.map(statusWith)).toEqual(['graded', 'look', 'look']);
 });
 
 it('the points and the reasons for lost points add up to full marks', () => {
@@ -178,7 +245,7 @@ it('an earlier file is only replayed if it could be worth more', () => {
 			? { one: { done: ['a'], assisted: [], doubts: [{ kind: 'missed', steps: 3 }], rhythm: [] } }
 			: confirming(report);
 	expect([() => ({}), confirming, failing].map(needed)).toEqual([['2.json'], ['2.json'], ['2.json', '1.json']]);
-	expect(marks([SOLVED, newer], failing)).toEqual(['mismatch 2.5 0 missed fewerPoints']);
+	expect(marks([SOLVED, newer], failing)).toEqual(['verified 10 0']);
 });
 
 it('files add no points if they were edited, are for another assignment, or belong to a classmate', () => {
@@ -242,7 +309,7 @@ it('progress codes are combined by lesson, too', () => {
 			confirming
 		).map(({ done, mark }) => [done, ...mark.findings.map(({ kind }) => kind)]);
 	expect(table({ one: ticks(1, { reached }), two: ticks(2) })).toEqual([[6, 'plain', 'otherFile']]);
-	expect(table({ one: ticks(2, { reached }) })).toEqual([[2, 'plain', 'fewerSteps']]);
+	expect(table({ one: ticks(2, { reached }) })).toEqual([[4, 'plain', 'otherFile']]);
 });
 
 it('a file has work once the learner has done something for a step', () => {

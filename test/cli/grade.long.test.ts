@@ -180,13 +180,41 @@ describe('a learner who hands in files from several computers', () => {
 		expect(csv).toMatchObject([{ Points: String(10 + PI), [t.csv.pointsIn(title)]: '10', 'Steps done': '8' }]);
 	});
 
-	it('gets the points for the newest attempt, and the teacher sees both scores', async () => {
-		const { stdout, csv } = await graded({ 'a.json': given['a.json'], 'c.json': at(-1, [work('Ana Lima')]) });
-		const both = expect.stringMatching(`worth ${STEP} points .*c.json.* is worth 10 .*a.json`) as string;
-		expect(rowsIn(stdout)).toEqual({
-			'Ana Lima': ['Verified', `${STEP} of 20`, both, rest(), t.losses.undone(pi.title, pi.steps.length, 10)]
+	it.each([-4, -1, 1])('keeps the points of the best attempt, if a shorter one is saved at hour %i', async (hour) => {
+		const { stdout, csv } = await graded({ 'a.json': given['a.json'], 'c.json': at(hour, [work('Ana Lima')]) });
+		const undone = t.losses.undone(pi.title, pi.steps.length, 10);
+		expect(rowsIn(stdout)).toEqual({ 'Ana Lima': ['Verified', '10 of 20', undone] });
+		expect(csv).toMatchObject([{ Points: '10', Findings: undone }]);
+	});
+
+	it("keeps the points of verified work, if a newer file has a classmate's longer recording", async () => {
+		const { stdout } = await graded({ 'b.json': given['b.json'], 'c.json': at(-1, [piWork(3, 'Ben')]) });
+		expect(rowsIn(stdout)['Ana Lima']!.slice(0, 3)).toEqual([
+			'Verified',
+			`${PI} of 20`,
+			expect.stringMatching(/another file claims more steps .*c\.json.* "Not verified"/)
+		]);
+	});
+
+	it("keeps each lesson's best points from earlier uploads to Gradescope", async () => {
+		const previous: object[] = [{ score: 0, results: null }, { results: { output: 'The autograder failed' } }];
+		const scores: unknown[] = [];
+		for (const file of [given['b.json'], given['a.json'], at(-1, [work('Ana Lima')]), given['empty.json']]) {
+			const metadata = JSON.stringify({ users: [{ id: 1, name: 'Ana Lima' }], previous_submissions: previous });
+			const path = folder({ 'upload/a.json': file, 'm.json': metadata });
+			const options = ['--metadata', join(path, 'm.json'), '--gradescope', join(path, 'results.json')];
+			await swarmlab('grade', join(path, 'upload'), ...link, ...options);
+			const results = JSON.parse(readFileSync(join(path, 'results.json'), 'utf8')) as { score: number };
+			previous.push({ score: results.score, results });
+			scores.push(results.score);
+		}
+		expect(scores).toEqual([PI, 10 + PI, 10 + PI, 10 + PI]);
+		expect(previous.at(-1)).toMatchObject({
+			results: {
+				output: expect.stringContaining(t.findings.earlierUpload(title)) as string,
+				tests: [{ score: 10 }, { score: PI }]
+			}
 		});
-		expect(csv).toMatchObject([{ Points: String(STEP), Findings: both }]);
 	});
 
 	it("gets the same points in Gradescope, and none for a classmate's file", async () => {

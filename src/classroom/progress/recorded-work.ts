@@ -5,7 +5,6 @@ interface ClaimedAttempt {
 	done: string[];
 	edition?: unknown;
 	simulation?: unknown;
-	at?: unknown;
 	recording?: { inputs?: unknown } | null;
 }
 
@@ -21,14 +20,6 @@ export const claimedSteps = (attempts: unknown): string[] => [
 
 export const claimedEditions = (attempts: unknown): Set<unknown> =>
 	new Set(claimsIn(attempts).map(({ edition }) => edition));
-
-/** Returns when the last claimed step was completed, or undefined unless every attempt says so. */
-export function claimedTime(attempts: unknown): number | undefined {
-	const times = claimsIn(attempts).map(({ at }) => at);
-	return times.length > 0 && times.every((at) => typeof at === 'number')
-		? times.reduce((a, b) => Math.max(a, b))
-		: undefined;
-}
 
 /** Returns true if `later` claims the same steps with the same recordings. These may go on after their last step. */
 export function repeatsClaims(earlier: unknown, later: unknown): boolean {

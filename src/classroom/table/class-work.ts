@@ -18,14 +18,14 @@ export function taughtLessons(
 ): string[] {
 	if (!assignment?.taught) return [];
 	const { taught, lessons } = assignment;
-	const files = rows.flatMap(ownFiles);
+	const files = rows.flatMap(filesWithTicks);
 	const ids = taught.length > 0 ? taught : course.filter((id) => files.some((file) => file.lessons[id]));
 	return ids.filter((id) => course.includes(id) && !lessons.includes(id));
 }
 
 /** Takes each lesson from the learner's file with the most ticks in it, so that a file from home erases none. */
 export function classProgress(row: Row, lessons: readonly { id: string }[]): Record<string, Progress> {
-	const files = ownFiles(row).sort((a, b) => b.savedAt - a.savedAt);
+	const files = filesWithTicks(row).sort((a, b) => b.savedAt - a.savedAt);
 	return Object.fromEntries(
 		lessons.flatMap(({ id }) => {
 			const [best] = files.flatMap((file) => file.lessons[id] ?? []).sort((a, b) => b.done.length - a.done.length);
@@ -47,7 +47,7 @@ export function answersOf(row: Row): Report {
 export const isLiveProgress = ({ seat, assignment }: Report): boolean => seat !== undefined && !assignment;
 
 /** Returns a row's files, without edited ones and without a classmate's file in the same upload. */
-const ownFiles = ({ report, others, made }: Row): Report[] =>
+const filesWithTicks = ({ report, others, made }: Row): Report[] =>
 	[report, ...others].filter(
 		({ state, seat, name }) => state !== 'edited' && (seat || made === 'merged' || isSamePerson(name, report.name))
 	);

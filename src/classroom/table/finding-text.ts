@@ -1,6 +1,7 @@
 import type { FileName, Finding } from '../../core/grading/submission.ts';
 import type { MarkTexts } from '../../languages/en/class/marks.ts';
 import { dateOf } from './date-of.ts';
+import { isCorrectionOutdated } from './rows.ts';
 import type { ClassLesson, Marked } from './standing.ts';
 
 /** Returns the reasons for a mark, as sentences: its findings, and then where points were lost. */
@@ -13,7 +14,11 @@ const titleOf = (lesson: string, lessons: readonly ClassLesson[]): string =>
 	lessons.find(({ id }) => id === lesson)?.title ?? lesson;
 
 /** Formats a grading finding as text for the teacher. */
-export function findingText(finding: Finding, lessons: readonly ClassLesson[], { findings: t }: MarkTexts): string {
+export function findingText(
+	finding: Finding,
+	lessons: readonly ClassLesson[],
+	{ findings: t, verdicts }: MarkTexts
+): string {
 	const title = 'lesson' in finding ? titleOf(finding.lesson, lessons) : '';
 	const nameOf = ({ source, savedAt }: FileName): string => t.file(source, savedAt === 0 ? '' : dateOf(savedAt));
 	switch (finding.kind) {
@@ -59,6 +64,8 @@ export function findingText(finding: Finding, lessons: readonly ClassLesson[], {
 			return t[finding.kind](finding.sender, finding.name);
 		case 'otherFile':
 			return t.otherFile(title, nameOf(finding.file));
+		case 'unconfirmedFile':
+			return t.unconfirmedFile(title, nameOf(finding.file), verdicts[finding.verdict]);
 		case 'fewerPoints': {
 			const { counted, other } = finding;
 			return t.fewerPoints(title, counted.points ?? 0, nameOf(counted), other.points, nameOf(other));
@@ -76,7 +83,7 @@ export function findingText(finding: Finding, lessons: readonly ClassLesson[], {
 
 /** Describes the teacher's changes to a row, as a list of sentences. */
 export function changeTexts({ row, mark, calculated }: Marked, { changes: t, verdicts }: MarkTexts): string[] {
-	const { made, correction, key } = row;
+	const { made, correction } = row;
 	const changes = [
 		mark.verdict !== calculated.verdict && t.verdict(verdicts[calculated.verdict]),
 		mark.points !== calculated.points &&
@@ -87,7 +94,7 @@ export function changeTexts({ row, mark, calculated }: Marked, { changes: t, ver
 		made && t[made],
 		...changes,
 		correction && mark.points !== undefined && !changes.some(Boolean) && t.confirmed,
-		correction && correction.of !== key && !row.report.unavailable && t.newFile,
+		isCorrectionOutdated(row) && t.newFile,
 		correction?.note
 	];
 	return all.flatMap((text) => text || []);

@@ -6,10 +6,11 @@ import { withCurrentStepIds, type Progress } from '../progress/progress.ts';
 import { accountKey } from '../uploads/accounts.ts';
 import { hashesOf } from '../uploads/report-keys.ts';
 import type { Report } from '../uploads/report.ts';
+import { compareFiles, withBestWork, type Replayed } from './best-work.ts';
 import { classProgress, isLiveProgress } from './class-work.ts';
 import type { Correction } from './decisions.ts';
 import { lossesOf } from './losses.ts';
-import { betterFile, findingsOnFiles, rivalsOf, type Replayed } from './other-files.ts';
+import { betterFile, findingsOnFiles, rivalsOf } from './other-files.ts';
 import { progressOf, sourceFor, type Row } from './rows.ts';
 import { standingOf, type ClassLesson, type Marked } from './standing.ts';
 
@@ -59,11 +60,13 @@ export function replaysOf(
 		return { report, lesson, seed: assignedSeed(assignment, report.name, lesson), attempts };
 	};
 	return rows
+		.map((row) => withBestWork(assignment, row, lessons, replayed))
 		.flatMap((row) =>
 			lessons.flatMap((lesson) =>
-				[sourceFor(row, lesson.id), ...rivalsOf(assignment, row, lesson, replayed)].flatMap((report) =>
-					replayOf(report, lesson.id)
-				)
+				[
+					...compareFiles(assignment, row, lesson, replayed).compared,
+					...rivalsOf(assignment, row, lesson, replayed)
+				].flatMap((report) => replayOf(report, lesson.id))
 			)
 		)
 		.sort((a, b) => lengthOf(a) - lengthOf(b));
@@ -84,15 +87,16 @@ interface MarkOptions {
 	waiting?: ReadonlySet<Report>;
 }
 
-/** Computes the mark for each row. */
+/** Computes the mark for each row. The rows in the result say which files count, now that they've been replayed. */
 export function markAll(
 	assignment: Assignment | undefined,
 	lessons: readonly ClassLesson[],
-	rows: readonly Row[],
+	claimedRows: readonly Row[],
 	replayed: Replayed,
 	{ taught = [], known = [], waiting }: MarkOptions = {}
 ): Marked[] {
 	const graded = assignment ?? NO_ASSIGNMENT;
+	const rows = claimedRows.map((row) => withBestWork(graded, row, lessons, replayed));
 	const isHandIn = (file: Report): boolean =>
 		isForAssignment(graded, file) || !(isLiveProgress(file) || known.some((other) => isForAssignment(other, file)));
 	const submissions = rows.map((row) => {

@@ -1,37 +1,30 @@
-// Tells the teacher about a learner's other files: those that count for a lesson, and those that would be worth more.
+// Tells the teacher about a learner's other files: those that count for a lesson, and those that claim more in vain.
 import { normalizeName, type Assignment } from '../../core/grading/assignment.ts';
-import type { ReplayResult } from '../../core/grading/attempt.ts';
-import { isForAssignment, lessonWorth } from '../../core/grading/marks.ts';
+import { isForAssignment } from '../../core/grading/marks.ts';
 import type { FileName, Finding } from '../../core/grading/submission.ts';
-import { withCurrentStepIds } from '../progress/progress.ts';
-import { claimedEditions } from '../progress/recorded-work.ts';
 import type { Report } from '../uploads/report.ts';
+import { compareFiles, needsReplay, worthAtMost, worthOf, type Replayed } from './best-work.ts';
 import { sourceFor, type Row } from './rows.ts';
 import { countUnassisted, stepsIn } from './sources.ts';
 import type { ClassLesson } from './standing.ts';
 
-/** Returns a report's finished replays, by lesson ID. */
-export type Replayed = (report: Report) => Readonly<Record<string, ReplayResult>>;
-
 /**
- * Returns the files that may be worth more in a lesson than the one that counts. The list is empty until that one has
- * been replayed.
+ * Returns the files under other names that may be worth more in a lesson than the one that counts. The list is empty
+ * until that one has been replayed.
  */
 export function rivalsOf(assignment: Assignment, row: Row, lesson: ClassLesson, replayed: Replayed): Report[] {
 	const { id } = lesson;
 	const source = sourceFor(row, id);
-	const files = filesBeside(row, source).filter((file) => isForAssignment(assignment, file));
-	if (files.length === 0 || (source.attempts?.[id] !== undefined && !replayed(source)[id])) return [];
-	const { points, steps } = worthOf(source, lesson, replayed);
-	if (points === undefined) return [];
-	const editions = claimedEditions(source.attempts?.[id]);
-	// In another edition of the lesson, fewer steps can be worth more points.
-	const hasOtherEdition = (file: Report): boolean =>
-		[...claimedEditions(file.attempts?.[id])].some((edition) => !editions.has(edition));
-	return files.filter((file) => countUnassisted(file, id) > (hasOtherEdition(file) ? 0 : steps));
+	const files = foreignFiles(row).filter((file) => isForAssignment(assignment, file));
+	if (files.length === 0 || needsReplay(source, id, replayed)) return [];
+	const worth = worthOf(source, lesson, replayed);
+	return files.filter((file) => worthAtMost(file, source, worth, id).points! > (worth.points ?? Infinity));
 }
 
-/** Returns the file that's worth most in a lesson, if it beats the one that counts or its replay was cut short. */
+/**
+ * Returns a file that doesn't count for a lesson, although it claims more. Either it has another name, or its replay
+ * doesn't confirm the claim.
+ */
 export function betterFile(
 	assignment: Assignment,
 	row: Row,
@@ -42,11 +35,16 @@ export function betterFile(
 	const isGraded = isForAssignment(assignment, source);
 	const amountIn = (file: Report): number =>
 		isGraded ? (worthOf(file, lesson, replayed).points ?? Infinity) : stepsIn(file, lesson.id).length;
-	const files = isGraded ? rivalsOf(assignment, row, lesson, replayed) : filesBeside(row, source);
-	return files.reduce<Report | undefined>(
+	const files = isGraded ? rivalsOf(assignment, row, lesson, replayed) : foreignFiles(row);
+	const foreign = files.reduce<Report | undefined>(
 		(best, file) => (amountIn(file) > amountIn(best ?? source) ? file : best),
 		undefined
 	);
+	const isUnconfirmed = (file: Report): boolean =>
+		file !== source &&
+		worthOf(file, lesson, replayed).verdict !== 'verified' &&
+		countUnassisted(file, lesson.id) > worthOf(source, lesson, replayed).earning;
+	return foreign ?? compareFiles(assignment, row, lesson, replayed).compared.find(isUnconfirmed);
 }
 
 /** @param better the result of `betterFile` for each lesson */
@@ -65,10 +63,16 @@ export function findingsOnFiles(
 	const findings = lessons.flatMap((lesson, i): Finding[] => {
 		const { id } = lesson;
 		const [source, other] = [sourceFor(row, id), better[i]];
-		if (!other)
-			return source !== row.report && stepsIn(source, id).length > 0
-				? [{ kind: 'otherFile', lesson: id, file: mention(source) }]
-				: [];
+		if (!other || row.ownFiles.includes(other)) {
+			const own: Finding[] = [];
+			if (source !== row.report && stepsIn(source, id).length > 0)
+				own.push({ kind: 'otherFile', lesson: id, file: mention(source) });
+			if (other) {
+				const { verdict } = worthOf(other, lesson, replayed);
+				own.push({ kind: 'unconfirmedFile', lesson: id, file: mention(other), verdict });
+			}
+			return own;
+		}
 		const pointsIn = (file: Report) => ({ ...mention(file), points: worthOf(file, lesson, replayed).points });
 		const ticksIn = (file: Report) => ({ ...mention(file), steps: stepsIn(file, id).length });
 		return isForAssignment(assignment, source)
@@ -82,11 +86,6 @@ export function findingsOnFiles(
 	return [...findings, ...[...names.values()].map((name): Finding => ({ kind: 'otherName', sender: row.name, name }))];
 }
 
-const filesBeside = ({ report, others }: Row, source: Report): Report[] =>
-	[report, ...others].filter((file) => file !== source && file.state === 'intact');
-
-function worthOf(file: Report, lesson: ClassLesson, replayed: Replayed): ReturnType<typeof lessonWorth> {
-	const progress = file.lessons[lesson.id];
-	const lessons = progress ? { [lesson.id]: withCurrentStepIds(progress, lesson.steps) } : {};
-	return lessonWorth(lesson, { lessons, replayed: replayed(file) });
-}
+/** Returns a row's intact files that no lesson is taken from, such as a classmate's file in the same upload. */
+const foreignFiles = ({ others, ownFiles }: Row): Report[] =>
+	others.filter((file) => !ownFiles.includes(file) && file.state === 'intact');

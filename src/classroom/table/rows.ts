@@ -17,14 +17,18 @@ export interface Row {
 	account: Account | undefined;
 	/** The learner's student number. */
 	number: string | undefined;
-	/** The file that gives the row its name and its date. In an assignment, it's the newest one whose work counts. */
+	/** The file that gives the row its date. In an assignment, it's the newest one whose work counts. */
 	report: Report;
 	others: Report[];
-	/** The file that counts for each lesson. In an assignment, only its lessons are listed. */
+	/** The files that lessons can be taken from, newest first. */
+	ownFiles: readonly Report[];
+	/** The file that counts for each lesson. In an assignment, only its lessons are listed, and replays can change the choice. */
 	sources: Sources;
 	/** Whether the teacher created this row by merging or splitting. */
 	made: Decision['made'];
 	correction: Correction | undefined;
+	/** The files that have joined the row since the teacher made the correction. */
+	sinceCorrection: readonly Report[];
 }
 
 /**
@@ -71,20 +75,46 @@ export const progressOf = ({ sources, report }: Row): Report['lessons'] => ({
 export const isCounted = ({ sources, report }: Row, file: Report): boolean =>
 	file === report || hasStepsFrom(sources, file);
 
+/** Returns true if a file counts that the row didn't have when the teacher corrected it. */
+export const isCorrectionOutdated = (row: Row): boolean =>
+	!row.report.unavailable && row.sinceCorrection.some((file) => isCounted(row, file));
+
+/** Returns an assignment's row with other sources. Its key stays, so that the page can follow the row during grading. */
+export function withSources(row: Row, sources: Sources): Row {
+	const report = newestCounted(row.ownFiles, sources) ?? row.report;
+	return { ...row, sources, report, others: [row.report, ...row.others].filter((file) => file !== report) };
+}
+
+/** Returns the file that dates a row. A newer file that adds nothing must not make the earlier work late. */
+const newestCounted = (files: readonly Report[], sources: Sources): Report | undefined =>
+	files.find((file) => hasStepsFrom(sources, file));
+
+/** Sorts the newest file first. Paths and keys break ties, so that it doesn't matter in which order files are added. */
+const byAge = (one: Report, other: Report): number =>
+	other.savedAt - one.savedAt ||
+	one.source.localeCompare(other.source, 'en') ||
+	reportKey(one).localeCompare(reportKey(other), 'en');
+
 function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): Row {
 	const priority = ({ report, isForeign }: Entry): number => {
 		if (!assignment || !isForAssignment(assignment, report)) return report.state === 'missing' ? 0 : 1;
 		return report.state !== 'intact' ? 2 : isForeign ? 3 : 4;
 	};
-	const sorted = entries.toSorted((a, b) => priority(b) - priority(a) || b.report.savedAt - a.report.savedAt);
+	const sorted = entries.toSorted((a, b) => priority(b) - priority(a) || byAge(a.report, b.report));
 	const isGraded = (entry: Entry): boolean => priority(entry) > 1;
 	const files = filesToCombine(sorted.filter((entry) => isGraded(entry) === isGraded(sorted[0]!)));
-	const sources = chooseSources(files, assignment);
-	if (assignment) for (const lesson of sources.keys()) if (!assignment.lessons.includes(lesson)) sources.delete(lesson);
-	// A newer file that adds nothing must not make the earlier work late.
-	const report = (isGraded(sorted[0]!) && files.find((file) => hasStepsFrom(sources, file))) || sorted[0]!.report;
+	const sources = new Map(
+		[...chooseSources(files, assignment)].filter(([lesson]) => assignment?.lessons.includes(lesson) ?? true)
+	);
+	const report = (isGraded(sorted[0]!) && newestCounted(files, sources)) || sorted[0]!.report;
 	const first = <T>(valueOf: (entry: Entry) => T | undefined): T | undefined => sorted.map(valueOf).find(Boolean);
 	const account = first((entry) => entry.account);
+	const correctionIn = ({ decision }: Entry): Correction | undefined =>
+		decision.corrections?.[assignment ? assignmentKey(assignment) : ''];
+	const correction = first(correctionIn);
+	// A correction is stored with every file that its row has at the time.
+	const isNew = (entry: Entry): boolean =>
+		correction !== undefined && ![correctionIn(entry)?.of, reportKey(entry.report)].includes(correction.of);
 	return {
 		key: reportKey(report),
 		name: nameOf(report, account).slice(0, MAX_NAME_LENGTH),
@@ -92,9 +122,11 @@ function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): R
 		number: account?.isAnonymous ? undefined : first((entry) => entry.report.number),
 		report,
 		others: sorted.map((entry) => entry.report).filter((other) => other !== report),
+		ownFiles: files,
 		sources,
 		made: first(({ decision }) => decision.made),
-		correction: first(({ decision }) => decision.corrections?.[assignment ? assignmentKey(assignment) : ''])
+		correction,
+		sinceCorrection: sorted.filter(isNew).map((entry) => entry.report)
 	};
 }
 
@@ -111,7 +143,7 @@ function filesToCombine(entries: readonly Entry[]): Report[] {
 	return entries
 		.filter((entry) => isSound(entry) && known.some((other) => hasSameAuthor(entry, other)))
 		.map(({ report }) => report)
-		.sort((a, b) => b.savedAt - a.savedAt);
+		.sort(byAge);
 }
 
 function hasSameAuthor(one: Entry, other: Entry): boolean {

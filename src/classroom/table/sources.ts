@@ -1,52 +1,49 @@
-// Chooses, for each lesson, which of a learner's files counts.
+// Ranks a learner's files by what they claim for a lesson. `best-work.ts` checks that ranking against the replays.
 import type { Assignment } from '../../core/grading/assignment.ts';
+import { isForAssignment } from '../../core/grading/marks.ts';
 import type { Progress } from '../progress/progress.ts';
-import { claimedSteps, claimedTime, hasRecordedWork, repeatsClaims } from '../progress/recorded-work.ts';
+import { claimedSteps } from '../progress/recorded-work.ts';
 import type { Report } from '../uploads/report.ts';
 
 /** The file that counts for each lesson, by lesson ID. */
 export type Sources = ReadonlyMap<string, Report>;
 
+/** The criteria by which files are compared, most important first. Higher is better, and true beats false. */
+export type Rank = readonly (number | boolean)[];
+
+/** Returns a positive number if `one` is the better rank, a negative one if `other` is, and 0 for a tie. */
+export const compareRanks = (one: Rank, other: Rank): number =>
+	one.map((value, i) => Number(value) - Number(other[i])).find(Boolean) ?? 0;
+
 /**
- * Chooses the file with the newest work in each lesson. A file that hasn't begun a lesson only replaces one that has no
- * more of it.
+ * Chooses the file that claims the most in each lesson.
  * @param files one learner's files, newest first
  */
-export function chooseSources(files: readonly Report[], assignment?: Assignment): Map<string, Report> {
-	const sources = new Map<string, Report>();
-	for (const file of files.toReversed())
-		for (const lesson of new Set(Object.keys({ ...file.lessons, ...file.attempts }))) {
-			const older = sources.get(lesson);
-			if (!older || hasBegun(file, lesson) || !hasLess(file, older, lesson)) sources.set(lesson, file);
-		}
-	for (const lesson of sources.keys()) {
-		const begun = files.filter((file) => hasBegun(file, lesson));
-		if (begun.length > 1 && begun[0] === sources.get(lesson))
-			sources.set(lesson, newestWork(begun, lesson, assignment));
-	}
-	return sources;
+export function chooseSources(files: readonly Report[], assignment?: Assignment): Sources {
+	const lessons = new Set(files.flatMap((file) => Object.keys({ ...file.lessons, ...file.attempts })));
+	return new Map([...lessons].map((lesson) => [lesson, sortByClaims(files, lesson, assignment)[0]!]));
 }
 
-/** @param files the files that have begun the lesson, starting with the one that was saved last */
-function newestWork(files: readonly Report[], lesson: string, assignment: Assignment | undefined): Report {
-	const last = files[0]!;
-	const worth = (file: Report): number => countUnassisted(file, lesson);
-	const newest = files.reduce((best, file) => (workedAt(file, lesson) > workedAt(best, lesson) ? file : best));
-	// Homework from before 1.8.0 was graded by the last file, and mustn't lose points. Neither may an estimated time
-	// cost any.
-	const isCertain = assignment?.startsFresh && [last, newest].every((file) => claimedTime(file.attempts?.[lesson]));
-	const chosen = isCertain || worth(newest) > worth(last) ? newest : last;
-	if (!assignment || chosen.savedAt <= assignment.due) return chosen;
-	// Handing the same work in again doesn't make it late.
-	const isSame = (file: Report): boolean =>
-		worth(file) >= worth(chosen) && repeatsClaims(file.attempts?.[lesson], chosen.attempts?.[lesson]);
-	return files.find((file) => file.savedAt <= assignment.due && isSame(file)) ?? chosen;
-}
-
-/** Returns when a file's work in a lesson was done. Older files only say when each step was first completed. */
-function workedAt(file: Report, lesson: string): number {
-	const reached = Object.values(progressIn(file, lesson)?.reached ?? {}).reduce((a, b) => Math.max(a, b), 0);
-	return Math.min(file.savedAt, claimedTime(file.attempts?.[lesson]) ?? (reached || Infinity));
+/**
+ * Returns the files that have a lesson, starting with the one that claims the most. Among equals, a file that's on time
+ * comes first, and then the newer one.
+ * @param files one learner's files, newest first
+ */
+export function sortByClaims(files: readonly Report[], lesson: string, assignment?: Assignment): Report[] {
+	const rankOf = (file: Report): Rank => {
+		const { done = [], assisted = [], skipped = [], answers = {}, tries = {} } = progressIn(file, lesson) ?? {};
+		const { length: steps } = stepsIn(file, lesson);
+		const isActive = [assisted, skipped, answers, tries].some((part) => Object.keys(part).length > 0);
+		if (!assignment || !isForAssignment(assignment, file)) return [0, false, false, steps, done.length, isActive];
+		// Ticks without a recording raise a doubt, so they only speak for a file that has nothing else.
+		const ticks = steps > 0 ? -Math.max(steps, done.length) : done.length;
+		return [countUnassisted(file, lesson), steps > 0, file.savedAt <= assignment.due, steps, ticks, isActive];
+	};
+	return files
+		.filter(({ lessons, attempts = {} }) => Object.hasOwn(lessons, lesson) || Object.hasOwn(attempts, lesson))
+		.map((file) => ({ file, rank: rankOf(file) }))
+		.sort((a, b) => compareRanks(b.rank, a.rank))
+		.map(({ file }) => file);
 }
 
 /** Returns each lesson's progress from the file that counts for it. */
@@ -75,23 +72,3 @@ export function countUnassisted(file: Report, lesson: string): number {
 /** Lesson IDs come from learners' files, so they can be names such as `constructor`. */
 const progressIn = ({ lessons }: Report, lesson: string): Progress | undefined =>
 	Object.hasOwn(lessons, lesson) ? lessons[lesson] : undefined;
-
-/** Returns true if the learner has completed a step by working on it. */
-function hasBegun(file: Report, lesson: string): boolean {
-	const [first, second] = stepsIn(file, lesson);
-	if (first === undefined || (file.attempts && !hasRecordedWork(file.attempts[lesson]))) return false;
-	// Some lessons open with a step that has no goals, so a single step must have taken a command. Progress without
-	// completion times has no command counts either.
-	const { reached, tries } = progressIn(file, lesson) ?? {};
-	return second !== undefined || !reached || Boolean(tries?.[first]);
-}
-
-/** Compares two files by their steps, then by their ticks, and then by any other sign of activity. */
-function hasLess(file: Report, other: Report, lesson: string): boolean {
-	const [own = [], others = []] = [file, other].map((one) => {
-		const { done = [], assisted = [], skipped = [], answers = {}, tries = {} } = progressIn(one, lesson) ?? {};
-		const isActive = [assisted, skipped, answers, tries].some((part) => Object.keys(part).length > 0);
-		return [stepsIn(one, lesson).length, done.length, Number(isActive)];
-	});
-	return (own.map((amount, i) => amount - others[i]!).find(Boolean) ?? 0) < 0;
-}

@@ -47,7 +47,7 @@ export interface Marked extends Standing {
 	/** The mark without the teacher's correction. */
 	calculated: Mark;
 	losses: Loss[];
-	/** For each lesson, the file that has more of it than the one that counts. */
+	/** For each lesson, the file that claims more of it than the one that counts. */
 	better: (Report | undefined)[];
 }
 

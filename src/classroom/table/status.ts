@@ -1,5 +1,6 @@
 import { isRejected } from '../../core/grading/marks.ts';
 import { isQuestion } from '../../core/grading/submission.ts';
+import { isCorrectionOutdated } from './rows.ts';
 import type { Marked } from './standing.ts';
 
 /** The statuses of a row in the class table, from the least to the most urgent for the teacher. */
@@ -8,10 +9,10 @@ export type Status = (typeof STATUSES)[number];
 
 const ANSWERED_BY = { merged: 'otherName', split: 'namesake' } as const;
 
-/** Returns true if a row has a question for the teacher. A correction answers it, until the learner sends another file. */
+/** Returns true if a row has a question for the teacher. A correction answers it, until another file counts. */
 export const hasQuestion = ({ row, mark }: Marked): boolean =>
 	row.correction
-		? row.correction.of !== row.key && !row.report.unavailable
+		? isCorrectionOutdated(row)
 		: mark.findings.some((one) => isQuestion(one) && one.kind !== (row.made && ANSWERED_BY[row.made]));
 
 export const isBeingGraded = ({ mark }: Marked): boolean => mark.findings[0]?.kind === 'pending';

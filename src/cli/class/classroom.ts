@@ -99,8 +99,8 @@ export class Classroom {
 	}
 
 	/**
-	 * Saves a learner's submission for the assignment, and deletes their earlier ones unless these have work that it
-	 * lacks. The teacher's page verifies them by replaying them.
+	 * Saves a learner's submission for the assignment, and deletes their earlier ones unless these may have the best
+	 * work in a lesson. The teacher's page verifies them by replaying them.
 	 */
 	saveHandIn(key: string, body: unknown): void {
 		const seat = this.seatOf(key);

@@ -4,7 +4,7 @@ import { gradescopeAccount } from '../../classroom/uploads/accounts.ts';
 import { findingText } from '../../classroom/table/finding-text.ts';
 import type { RefusedFile, Report } from '../../classroom/uploads/report.ts';
 import type { ClassLesson, Marked } from '../../classroom/table/standing.ts';
-import { isRejected, LESSON_POINTS } from '../../core/grading/marks.ts';
+import { isRejected, LESSON_POINTS, totalOf, type Mark, type Verdict } from '../../core/grading/marks.ts';
 import type { Finding } from '../../core/grading/submission.ts';
 import { markTexts as t } from '../../languages/en/class/marks.ts';
 import { InputError } from '../../site/input-error.ts';
@@ -13,22 +13,53 @@ import { refusalText } from './marks-text.ts';
 
 const OTHER_VERSION = 'The autograder needs the same version of Swarmlab and of the lessons as the site that you used.';
 
+/** A lesson's entry in results.json. */
+interface LessonResult {
+	name: string;
+	score: number;
+	output: string;
+}
+
+interface Metadata {
+	/** Adds the uploader's account to a report. */
+	withUploader: (report: Report) => Report;
+	/** The lessons' results from the learner's earlier uploads. */
+	earlier: LessonResult[];
+}
+
 /**
  * Reads Gradescope's submission_metadata.json.
- * @returns a function that adds the uploader's account to a report
+ * Source: https://gradescope-autograders.readthedocs.io/en/latest/submission_metadata/
  * @throws InputError
  */
-export function readUploader(path: string): (report: Report) => Report {
+export function readMetadata(path: string): Metadata {
 	const text = readInput(path);
 	try {
-		const { users } = JSON.parse(text) as { users: unknown };
+		const { users, previous_submissions: previous } = JSON.parse(text) as Record<string, unknown>;
 		const first = gradescopeAccount(users);
-		// Use the first member's ID for all files, because a group makes a single submission.
-		if (first) return (report) => ({ ...report, account: { ...gradescopeAccount(users, report.name)!, id: first.id } });
+		if (first)
+			return {
+				// Use the first member's ID for all files, because a group makes a single submission.
+				withUploader: (report) => ({ ...report, account: { ...gradescopeAccount(users, report.name)!, id: first.id } }),
+				earlier: lessonResultsIn(previous)
+			};
 	} catch {
 		// Fall through to the error below.
 	}
 	throw new InputError(`${path} isn't Gradescope's submission_metadata.json: it has no users with names`);
+}
+
+/** Returns the lessons' results in `previous_submissions`. An upload that couldn't be graded has none. */
+function lessonResultsIn(submissions: unknown): LessonResult[] {
+	const listOf = <T>(value: unknown): (T | null)[] => (Array.isArray(value) ? (value as T[]) : []);
+	return listOf<{ results?: { tests?: unknown } | null }>(submissions)
+		.flatMap((one) => listOf<Record<string, unknown>>(one?.results?.tests))
+		.map((test) => ({
+			name: String(test?.['name']),
+			score: Number(test?.['score']),
+			output: String(test?.['output'] ?? '')
+		}))
+		.filter(({ score }) => score <= LESSON_POINTS);
 }
 
 /**
@@ -52,31 +83,31 @@ const withoutScore = (verdict: string, lines: readonly string[]): string =>
 /**
  * Returns results.json, with one test per lesson.
  * @param marked undefined if no file could be read, in which case the output explains why
+ * @param earlier the results of earlier uploads. Gradescope takes the last upload's score, so that has to include them.
  */
 export function gradescopeResults(
 	marked: Marked | undefined,
 	lessons: readonly ClassLesson[],
-	refused: readonly RefusedFile[]
+	refused: readonly RefusedFile[],
+	earlier: readonly LessonResult[] = []
 ): string {
 	const mark = marked?.mark;
 	const findings = mark?.findings.map((finding) => findingText(finding, lessons, t)) ?? [];
 	const doubts = doubtsAboutSetup(marked, lessons, refused);
-	if (doubts.length > 0 || (mark && mark.points === undefined)) return gradescopeUngraded([...findings, ...doubts]);
+	const isUnfinished = mark && (mark.points === undefined || hasUnconfirmedFile(mark, 'ungraded'));
+	if (doubts.length > 0 || isUnfinished) return gradescopeUngraded([...findings, ...doubts]);
 	const output = mark
 		? [t.verdicts[mark.verdict], ...findings]
 		: ['No progress file could be read.', ...refused.map(refusalText)];
 	const tests = lessons.map(({ title, steps }, i) => {
 		const { done = [], assisted = [], steps: of = steps.length, points = 0 } = mark?.lessons[i] ?? {};
-		return {
-			name: title,
-			number: String(i + 1),
-			score: points,
-			max_score: LESSON_POINTS,
-			output: t.steps(done.length, of, assisted.length)
-		};
+		const own = { score: points, output: t.steps(done.length, of, assisted.length) };
+		const best = earlier.reduce((most, one) => (one.name === title && one.score > most.score ? one : most), own);
+		if (best !== own) output.push(t.findings.earlierUpload(title));
+		return { name: title, number: String(i + 1), score: best.score, max_score: LESSON_POINTS, output: best.output };
 	});
 	const results = {
-		score: mark?.points ?? 0,
+		score: totalOf(tests.map(({ score }) => ({ points: score }))),
 		output: output.join('\n'),
 		// Use plain text, because the output contains untrusted names from the learner's file.
 		output_format: 'text',
@@ -85,6 +116,9 @@ export function gradescopeResults(
 	};
 	return `${JSON.stringify(results, null, '\t')}\n`;
 }
+
+const hasUnconfirmedFile = ({ findings }: Mark, verdict: Verdict): boolean =>
+	findings.some((one) => one.kind === 'unconfirmedFile' && one.verdict === verdict);
 
 /** Returns the signs that the autograder doesn't fit the site or the link that the learner has used. */
 function doubtsAboutSetup(
@@ -105,5 +139,5 @@ function doubtsAboutSetup(
 	const hasOtherLessons = report.assignment?.lessons.every((id) => !lessons.some((lesson) => lesson.id === id));
 	if (has('assignment') || hasOtherLessons)
 		return ["Either you've uploaded the file for another assignment, or the autograder has the wrong link."];
-	return has('edition') || has('simulation') ? [OTHER_VERSION] : [];
+	return has('edition') || has('simulation') || hasUnconfirmedFile(mark, 'partly') ? [OTHER_VERSION] : [];
 }

@@ -51,9 +51,10 @@ export function marksText({ marked, lessons, refused, hasPoints }: Graded): stri
 			row.others
 				.filter((file) => file.state !== 'missing' && !isLiveProgress(file) && !isCounted(row, file))
 				.map((report) => {
-					const { name, report: newer } = row;
-					const isSame = report.checksum !== '' && report.checksum === newer.checksum && report.state === newer.state;
-					return `${sourceOf(report, classTexts)}: ${isSame ? 'This is the same as' : `For ${name}, what counts is`} ${sourceOf(newer, classTexts)}.`;
+					const { name, report: counted } = row;
+					const isSame =
+						report.checksum !== '' && report.checksum === counted.checksum && report.state === counted.state;
+					return `${sourceOf(report, classTexts)}: ${isSame ? 'This is the same as' : `For ${name}, what counts is`} ${sourceOf(counted, classTexts)}.`;
 				})
 		)
 	];

@@ -1,7 +1,7 @@
 import { availableParallelism, totalmem } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import type { Replay } from '../../classroom/table/marking.ts';
-import type { Replayed } from '../../classroom/table/other-files.ts';
+import type { Replayed } from '../../classroom/table/best-work.ts';
 import { ReplayWatchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 import { unconfirmed, type Doubt, type ReplayResult } from '../../core/grading/attempt.ts';

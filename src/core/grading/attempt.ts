@@ -16,7 +16,10 @@ export interface Attempt {
 	 */
 	edition?: string;
 	simulation?: string;
-	/** When the last of the steps was completed, in Unix milliseconds on the learner's clock. Missing before 1.8.0. */
+	/**
+	 * When the last of the steps was completed, in Unix milliseconds on the learner's clock. Only class pages from 1.8.0
+	 * to 1.14.0 read it, and older files don't have it.
+	 */
 	at?: number;
 }
 

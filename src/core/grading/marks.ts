@@ -58,6 +58,7 @@ const VERDICT_OF: Readonly<Record<Finding['kind'], Verdict>> = {
 	otherFile: 'verified',
 	fewerSteps: 'verified',
 	fewerPoints: 'verified',
+	unconfirmedFile: 'verified',
 	late: 'verified'
 };
 
@@ -182,15 +183,26 @@ export function loadedFrom({ name, lessons }: Pick<Submission, 'name' | 'lessons
 
 type Work = Pick<Submission, 'lessons' | 'replayed'>;
 
-/**
- * Returns what a file's work in one lesson is worth by itself, and how many steps earn those points. The points are
- * undefined if the replay was cut short.
- */
-export function lessonWorth(lesson: GradedLesson, work: Work): { points: number | undefined; steps: number } {
+/** What a file's work in one lesson is worth by itself. */
+export interface LessonWorth {
+	verdict: Verdict;
+	/** Undefined if the replay was cut short. */
+	points: number | undefined;
+	/** The number of steps that earn those points. */
+	earning: number;
+	/** The number of confirmed steps, including those whose solution was viewed. It's 0 if the verdict rules out points. */
+	confirmed: number;
+}
+
+export function lessonWorth(lesson: GradedLesson, work: Work): LessonWorth {
 	const findings = (work.replayed[lesson.id]?.doubts ?? []).map((doubt) => ({ ...doubt, lesson: lesson.id }));
-	const confirmed = confirmedIn(lesson, work);
-	const { points } = withVerdict({ findings, lessons: [confirmed] }, verdictOf(findings));
-	return { points, steps: points ? confirmed.done.length - confirmed.assisted.length : 0 };
+	const { verdict, points, lessons } = withVerdict(
+		{ findings, lessons: [confirmedIn(lesson, work)] },
+		verdictOf(findings)
+	);
+	const { done, assisted } = lessons[0]!;
+	const earning = points ? done.length - assisted.length : 0;
+	return { verdict, points, earning, confirmed: earnsPoints(verdict) ? done.length : 0 };
 }
 
 function confirmedIn({ id, steps }: GradedLesson, { lessons, replayed }: Work): Confirmed {

@@ -1,5 +1,6 @@
 import type { Assignment } from './assignment.ts';
 import type { Doubt, ReplayResult } from './attempt.ts';
+import type { Verdict } from './marks.ts';
 
 /** A learner's submission: their identity, the progress that their file claims, and the replay results. */
 export interface Submission {
@@ -57,7 +58,7 @@ export type Finding =
 	| { kind: 'loaded'; names: string[] }
 	/** The lesson is taken from another of the learner's files. */
 	| { kind: 'otherFile'; lesson: string; file: FileName }
-	/** Outside an assignment, another file has more ticks in the lesson than the one that counts. */
+	/** Outside an assignment, a file under another name has more ticks in the lesson than the one that counts. */
 	| ({ kind: 'fewerSteps'; lesson: string } & Record<'counted' | 'other', FileName & { steps: number }>)
 	| Question;
 
@@ -69,8 +70,10 @@ type Question =
 	| { kind: 'namesake'; name: string }
 	/** Another submission has the same name and some of the same keystrokes. */
 	| { kind: 'overlap'; lesson: string; name: string }
-	/** Another file is worth more in the lesson than the one that counts. Its points are undefined if it isn't graded. */
+	/** Another of the learner's files claims more steps than the one that counts, but its replay doesn't confirm them. */
+	| { kind: 'unconfirmedFile'; lesson: string; file: FileName; verdict: Verdict }
+	/** A file under another name is worth more than the one that counts. Its points are undefined if it isn't graded. */
 	| ({ kind: 'fewerPoints'; lesson: string } & Record<'counted' | 'other', FileName & { points: number | undefined }>);
 
 export const isQuestion = ({ kind }: Finding): boolean =>
-	kind === 'otherName' || kind === 'namesake' || kind === 'overlap' || kind === 'fewerPoints';
+	['otherName', 'namesake', 'overlap', 'unconfirmedFile', 'fewerPoints'].includes(kind);

@@ -23,7 +23,10 @@ export const classTexts = {
 	},
 	names: {
 		title: 'Roster',
-		lead: "To see who's missing, type one name per line, or paste cells from a spreadsheet. The names stay in this browser.",
+		lead: (whereSaved: string): string =>
+			`To see who's missing, type one name per line, or paste cells from a spreadsheet. ${whereSaved}`,
+		inBrowser: 'The names stay in this browser.',
+		inFile: `The names are kept in the class's file, on the computer that runs "swarmlab class". Anybody with your secret address can see them.`,
 		open: 'Open a CSV file',
 		remove: 'Remove the roster',
 		columns: 'Columns with the name',
@@ -43,6 +46,8 @@ export const classTexts = {
 	unnamed: 'Your class',
 	count: (learners: number): string =>
 		`${units(learners, 'learner')}. The files are read on this page and never uploaded.`,
+	countLive: (learners: number): string =>
+		`${units(learners, 'learner')}. Files that you add are kept in the class's file.`,
 	empty: 'Collect the progress files of your learners to see how far everybody is.',
 	projector: 'Projector',
 	adopted: (title: string): string => `Your plan: ${title}`,
@@ -98,7 +103,6 @@ export const classTexts = {
 		`Solutions shown by ${list(more > 0 ? [...names, units(more, 'other')] : names)}`,
 	aside: {
 		title: (n: number): string => `${units(n, 'file')} not counted`,
-		older: (name: string, time: string): string => `There's a newer file from ${name} (${time}).`,
 		another: (name: string, time: string): string => `Another file from ${name} counts instead (${time}).`,
 		json: "This isn't a progress file, or it's damaged. Ask for a new one.",
 		other: 'This is a different kind of file. To create a progress file, use "Save progress to a file".',
@@ -196,7 +200,7 @@ export const classTexts = {
 		contains:
 			'This saves a file for you to send. It has everything you typed in these lessons, and your teacher can watch it. Save it before a break, too: Safari can delete your work after seven days without a visit.',
 		sends:
-			'This sends everything you typed in these lessons to your teacher, who can watch it. You can hand in again later.',
+			'This sends everything you typed in these lessons to your teacher, who can watch it. You can hand in again later, and your best work in each lesson counts.',
 		fromHome: (name: string): string =>
 			`To work from home, take this link with you, and join there as ${name}. Your work here doesn't move with you, so hand it in before you leave.`,
 		homeLink: 'Link for home',
@@ -225,7 +229,7 @@ export const classTexts = {
 		seen: (points: number): string =>
 			`This costs you ${units(points, 'point')} in your assignment, even if you do it yourself afterwards. Hints are free.`,
 		seenAfter: (points: number): string =>
-			`You've already earned ${units(points, 'point')} for this step. If you see its solution, it no longer counts.`,
+			`You've already earned ${units(points, 'point')} for this step. If you see its solution, it no longer counts in what you hand in afterwards.`,
 		play: { title: 'Skip ahead?', yes: 'Skip ahead', no: "Don't skip" },
 		played: (steps: number, points: number): string =>
 			`This skips ${units(steps, 'step')} of your assignment, worth ${units(points, 'point')}. To make up for it later, restart the lesson and do ${steps === 1 ? 'that step' : 'those steps'} yourself.`

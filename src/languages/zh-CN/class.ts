@@ -21,7 +21,9 @@ export const classTexts: ClassTexts = {
 	},
 	names: {
 		title: '学员名单',
-		lead: '每行填一个姓名，或者直接从 Excel 粘贴，即可核对人数。名单只保存在当前浏览器中。',
+		lead: (whereSaved) => `每行填一个姓名，或者直接从 Excel 粘贴，即可核对人数。${whereSaved}`,
+		inBrowser: '名单只保存在当前浏览器中。',
+		inFile: '名单保存在班级文件里，这个文件在运行“swarmlab class”的电脑上。拿到教师链接的人都能看到名单。',
 		open: '导入 CSV 名单',
 		remove: '删除名单',
 		columns: '姓名所在列',
@@ -40,6 +42,7 @@ export const classTexts: ClassTexts = {
 		'最近的修改还没写入班级文件，其他浏览器和“swarmlab grade”暂时看不到。检查课堂服务是否在运行，班级文件或磁盘是否已满。',
 	unnamed: '我的班级',
 	count: (learners) => `共 ${learners} 名学员。文件只在本机处理，不会上传。`,
+	countLive: (learners) => `共 ${learners} 名学员。导入的文件会保存到班级文件里。`,
 	empty: '导入学员的进度文件，即可查看全班的学习情况。',
 	projector: '投影窗口',
 	adopted: (title) => `当前教案：${title}`,
@@ -92,7 +95,6 @@ export const classTexts: ClassTexts = {
 	solutions: (names, more) => `看过答案的学员：${names.join('、')}${more > 0 ? `，另有 ${more} 人` : ''}`,
 	aside: {
 		title: (n) => `${n} 个文件未计入`,
-		older: (name, time) => `“${name}”后来又交了一份（${time}）。`,
 		another: (name, time) => `以“${name}”的另一份文件为准（${time}）。`,
 		json: '不是进度文件，或文件已损坏，需要学员重交。',
 		other: '文件类型不对。学员应通过“把进度保存为文件”导出。',
@@ -184,7 +186,7 @@ export const classTexts: ClassTexts = {
 		save: '提交作业',
 		contains:
 			'点击后会下载作业文件，需要你自己发给老师。文件里有你在这几课输入的全部内容，老师可以回放。没做完也建议先存一份：连续七天不访问，Safari 可能会清除进度。',
-		sends: '提交后，老师可以回放你在这几课输入的全部内容。作业可以多次提交。',
+		sends: '提交后，老师可以回放你在这几课输入的全部内容。作业可以多次提交，每一课按最好的一次计分。',
 		fromHome: (name) =>
 			`回家做作业要用下面的链接，先保存好，打开后姓名仍填“${name}”。这里的进度不会同步过去，已经做的部分记得下课前提交。`,
 		homeLink: '回家做作业的链接',
@@ -210,7 +212,7 @@ export const classTexts: ClassTexts = {
 	cost: {
 		see: { title: '要看答案吗？', yes: '仍然要看', no: '不看了' },
 		seen: (points) => `看答案会扣 ${points} 分，之后自己重做也补不回来。看提示不扣分。`,
-		seenAfter: (points) => `这一步你已经得了 ${points} 分。看了答案，这一步就不再计分。`,
+		seenAfter: (points) => `这一步你已经得了 ${points} 分。看了答案，之后提交的作业里这一步就不再计分。`,
 		play: { title: '要跳过这些步骤吗？', yes: '确定跳过', no: '不跳过' },
 		played: (steps, points) => `将跳过作业中的 ${steps} 步，共 ${points} 分。之后重新开始本课，自己做一遍，还能补回来。`
 	},

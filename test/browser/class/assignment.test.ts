@@ -310,7 +310,7 @@ it(
 );
 
 it(
-	'grades each lesson from the newest file that has started it, and points out work that would score higher',
+	'grades each lesson from the file with the best verified work, and points out a claim that no replay confirms',
 	{ tags: 'full' },
 	async () => {
 		const plan = { ...PLAN, lessons: [LESSON.id, INCIDENT.id] };
@@ -325,21 +325,27 @@ it(
 		const files = {
 			'first.json': at(8, [LESSON, 2], [INCIDENT, 1]),
 			'second.json': at(9, [LESSON, 1]),
-			'empty.json': at(10)
+			'empty.json': at(10),
+			'bens.json': handedIn(plan, 'Ana Lima', [new Typist(LESSON, plan, 'Ben').solve(0, 3).kept], {
+				saved: Date.UTC(2027, 0, 1, 11)
+			})
 		};
 		await teacher
 			.locator('main input[type=file]')
 			.first()
 			.setInputFiles(Object.entries(files).map(([name, text]) => asFile(name, text)));
-		await row(teacher, 'Ana Lima').getByText(t.table.fewer).waitFor();
+		await row(teacher, 'Ana Lima').getByText(t.marks.question).waitFor();
 		await teacher.reload();
-		await expect.poll(() => row(teacher, 'Ana Lima').textContent()).toContain(t.marks.outOf(11.67, 20));
-		expect(await teacher.locator('details li strong').allTextContents()).toEqual(['empty.json']);
+		await expect.poll(() => row(teacher, 'Ana Lima').textContent()).toContain(t.marks.outOf(13.33, 20));
+		expect(await teacher.locator('details li strong').allTextContents()).toEqual([
+			'bens.json',
+			'empty.json',
+			'second.json'
+		]);
 		await row(teacher, 'Ana Lima').getByRole('button').click();
 		expect(await teacher.locator('.findings li').allTextContents()).toEqual([
-			expect.stringMatching(/worth 1\.67 points \(second\.json.* is worth 3\.33 \(first\.json/),
-			expect.stringContaining(`"${INCIDENT.title}" is taken from another file (first.json`),
-			t.marks.losses.undone(LESSON.title, STEPS - 1, 8.33)
+			expect.stringMatching(/another file claims more steps \(bens\.json/),
+			t.marks.losses.undone(LESSON.title, STEPS - 2, 6.67)
 		]);
 		await press(teacher, `${t.marks.watch.other(0)}: ${LESSON.title}`);
 		await teacher.getByText(t.marks.watch.title('Ana Lima')).waitFor();

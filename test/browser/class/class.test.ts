@@ -142,7 +142,7 @@ describe('the class page', () => {
 			['recording.json', t.aside.other]
 		] as const)
 			expect(aside).toContain(`${name} ${why}`);
-		expect(aside).toContain("There's a newer file from Learner 003");
+		expect(aside).toContain('Another file from Learner 003 counts instead');
 		await site.picture(page, 'class-200');
 		expect(requests.filter((request) => request !== 'GET ')).toEqual([]);
 	});

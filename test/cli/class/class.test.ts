@@ -162,13 +162,13 @@ it("keeps a learner's last hand-in for each assignment, as it was sent", async (
 	expect(room.file.handIns.read('../other')).toBe('');
 });
 
-it('keeps earlier hand-ins for as long as they have work that the last one lacks, also after a restart', () => {
+it('keeps the last hand-in, and the three that claim the most in a lesson, also after a restart', () => {
 	room.saveWork(KEY, '', work('Ana'));
 	room.setPlan(week('1'));
 	let count = 0;
 	const send = (...done: string[]): string => {
 		const attempts = done.length > 0 ? { one: [{ done, recording: { inputs: [[++count, 0, 'ls']] } }] } : {};
-		const signature = { learner: { id: '1', name: 'Ana' }, assignment: week('1') };
+		const signature = { learner: { id: '1', name: 'Ana' }, assignment: week('1'), saved: new Date().toISOString() };
 		const text = signedFile(work('Ana', { done }).lessons, signature, attempts as Attempts);
 		vi.advanceTimersByTime(1000);
 		new Classroom(new ClassFile(path), new Map()).saveHandIn(KEY, JSON.parse(text));
@@ -176,13 +176,18 @@ it('keeps earlier hand-ins for as long as they have work that the last one lacks
 	};
 	const solved = send('a', 'b');
 	expect([send(), solved]).toEqual(keptFiles());
-	send('a');
 	const less = send('a');
-	expect(keptFiles()).toEqual([less, solved]);
-	expect([send(), less, solved]).toEqual(keptFiles());
+	// The server can't tell whether a replay will confirm these steps.
+	const more = send('a', 'b', 'c');
+	expect(keptFiles()).toEqual([more, less, solved]);
+	expect([send(), more, less, solved]).toEqual(keptFiles());
+	const again = send('a', 'b');
+	expect(keptFiles()).toEqual([again, more, solved]);
+	// The same recording in another file takes no further place.
+	count--;
+	const repeated = send('a', 'b');
+	expect(keptFiles()).toEqual([repeated, more, solved]);
 	expect(readdirSync(`${path}.hand-ins`)).toHaveLength(3);
-	expect([send('a', 'b')]).toEqual(keptFiles());
-	expect(readdirSync(`${path}.hand-ins`)).toHaveLength(1);
 });
 
 it('refuses a request that is nested too deeply', async () => {

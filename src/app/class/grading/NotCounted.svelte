@@ -32,10 +32,10 @@
 		...rows.flatMap((row) =>
 			row.others
 				.filter((file) => !file.seat && file.state !== 'missing' && !isCounted(row, file) && !isForOther(file))
-				.map(({ source, savedAt }) => {
+				.map(({ source }) => {
 					const { name, report } = row;
-					const text = savedAt < report.savedAt ? t.aside.older : t.aside.another;
-					return { source: source || t.pasted, why: text(name, timeText(report.savedAt, settings.language, t)) };
+					const time = timeText(report.savedAt, settings.language, t);
+					return { source: source || t.pasted, why: t.aside.another(name, time) };
 				})
 		)
 	]);

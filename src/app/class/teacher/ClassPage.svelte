@@ -112,7 +112,11 @@
 		<div>
 			<h1>{name}</h1>
 			<p>
-				{isTeaching ? t.live.count(rows.length) : rows.length > 0 ? t.count(rows.length) : t.empty}{#if adopted}{' '}<a
+				{isTeaching
+					? t.live.count(rows.length)
+					: rows.length > 0
+						? (liveClass ? t.countLive : t.count)(rows.length)
+						: t.empty}{#if adopted}{' '}<a
 						class="jump"
 						href={writeRoute({ page: 'class', link: PLAN_PREFIX + adopted.id })}>{t.adopted(adopted.title)}</a
 					>{/if}
@@ -178,7 +182,11 @@
 		</p>{/if}
 
 	<Grading {book} />
-	<NotCounted {rows} {removed} others={book.known.filter((one) => one !== assignment)} />
+	<NotCounted
+		rows={book.standings.map(({ row }) => row)}
+		{removed}
+		others={book.known.filter((one) => one !== assignment)}
+	/>
 
 	{#if standings.length > 0}
 		<ClassTable {standings} lessons={shown} {taught} {name} {assignment} unseen={book.attendance.missing.length} />

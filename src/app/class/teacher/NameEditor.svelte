@@ -13,6 +13,7 @@
 		type ListProblem,
 		type NameList
 	} from '../../../classroom/table/name-list.ts';
+	import { liveClass } from '../live/lazy.ts';
 	import { useTexts } from '../texts.ts';
 
 	interface Props {
@@ -66,7 +67,7 @@
 	});
 </script>
 
-<label for="names">{t.lead}</label>
+<label for="names">{t.lead(liveClass ? t.inFile : t.inBrowser)}</label>
 <textarea id="names" rows="6" spellcheck="false" value={text} oninput={({ currentTarget }) => type(currentTarget.value)}
 ></textarea>
 {#if list && list.rows[0]!.length > 1}

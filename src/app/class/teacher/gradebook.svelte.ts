@@ -1,7 +1,7 @@
 import { attendanceOf } from '../../../classroom/table/attendance.ts';
 import { answersOf, taughtLessons } from '../../../classroom/table/class-work.ts';
 import { commonAssignment, markAll, replaysOf } from '../../../classroom/table/marking.ts';
-import type { Replayed } from '../../../classroom/table/other-files.ts';
+import type { Replayed } from '../../../classroom/table/best-work.ts';
 import { rowsOf } from '../../../classroom/table/rows.ts';
 import type { ClassLesson, Marked } from '../../../classroom/table/standing.ts';
 import { isBeingGraded } from '../../../classroom/table/status.ts';
@@ -105,7 +105,14 @@ function reuseIfUnchanged(marked: Marked): Marked {
 		...marked,
 		report: 0,
 		better: marked.better.map((file) => file && reportKey(file)),
-		row: { ...row, report: 0, others: row.others.map(reportKey) }
+		row: {
+			...row,
+			report: 0,
+			others: row.others.map(reportKey),
+			ownFiles: 0,
+			sources: [...row.sources].map(([lesson, file]) => [lesson, reportKey(file)]),
+			sinceCorrection: row.sinceCorrection.map(reportKey)
+		}
 	});
 	if (rowCache.get(report)?.text !== text) rowCache.set(report, { marked, text });
 	return rowCache.get(report)!.marked;

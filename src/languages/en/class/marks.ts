@@ -67,6 +67,9 @@ export const markTexts = {
 			`Swarmlab failed while replaying "${title}". That isn't the learner's fault. Grade it again, or set the points yourself. (${message})`,
 		file: (source: string, time: string): string => [source, time && `saved ${time}`].filter(Boolean).join(', '),
 		otherFile: (title: string, file: string): string => `"${title}" is taken from another file (${file}).`,
+		unconfirmedFile: (title: string, file: string, verdict: string): string =>
+			`In "${title}", another file claims more steps (${file}), but its verdict is "${verdict}". The best verified work counts instead.`,
+		earlierUpload: (title: string): string => `"${title}" keeps its points from an earlier upload.`,
 		fewerPoints: (title: string, points: number, file: string, more: number | undefined, other: string): string =>
 			`In "${title}", the work that counts is worth ${units(points, 'point')} (${file}), but another file ${more === undefined ? "may be worth more, and hasn't been graded yet" : `is worth ${more}`} (${other}). The points stay unless the teacher changes them.`,
 		fewerSteps: (title: string, steps: number, file: string, more: number, other: string): string =>
@@ -118,7 +121,7 @@ export const markTexts = {
 		sameAs: 'Same person as',
 		choose: 'Choose a row',
 		merge: 'Merge the rows',
-		mergeLead: 'In a merged row, each lesson is taken from the intact file with the newest work.',
+		mergeLead: 'In a merged row, each lesson is taken from the file with the best verified work.',
 		alsoCounted: (text: string): string => `Also counted: ${text}`,
 		notCounted: (text: string): string => `Not counted: ${text}`,
 		split: 'Give it its own row',

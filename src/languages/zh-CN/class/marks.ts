@@ -57,6 +57,9 @@ export const markTexts: MarkTexts = {
 			`自动批改“${title}”时程序出错，与学员无关。可以重新批改，也可以手动给分。（${message}）`,
 		file: (source, time) => [source, time && `保存于 ${time}`].filter(Boolean).join('，'),
 		otherFile: (title, file) => `“${title}”以另一份文件为准（${file}）。`,
+		unconfirmedFile: (title, file, verdict) =>
+			`另一份文件里，“${title}”标记完成的步骤更多（${file}），但核验结果是“${verdict}”。这一课仍按通过核验的最高分计。`,
+		earlierUpload: (title) => `“${title}”沿用之前一次提交的得分。`,
 		fewerPoints: (title, points, file, more, other) =>
 			`“${title}”现在计 ${points} 分（${file}），但另一份文件${more === undefined ? '还没批改完，得分可能更高' : `能得 ${more} 分`}（${other}）。如不手动改分，以当前分数为准。`,
 		fewerSteps: (title, steps, file, more, other) =>
@@ -102,7 +105,7 @@ export const markTexts: MarkTexts = {
 		sameAs: '与哪名学员是同一人',
 		choose: '选择学员',
 		merge: '合并记录',
-		mergeLead: '合并后，每一课以完好文件中最近做的那一次为准。',
+		mergeLead: '合并后，每一课以通过核验且得分最高的那份文件为准。',
 		alsoCounted: (text) => `同时计入：${text}`,
 		notCounted: (text) => `未计入：${text}`,
 		split: '拆分为另一名学员',
