@@ -1,9 +1,6 @@
 // Opens the class links, hand-ins and class files of 1.7.0, and goes on teaching with them.
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { csvParse, type DSVRowString } from 'd3';
-import { afterAll, expect, it } from 'vitest';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
 import {
 	assignmentOf,
 	lessonsOf,
@@ -19,42 +16,15 @@ import { ClassFile } from '../../src/cli/class/class-file.ts';
 import { Classroom } from '../../src/cli/class/classroom.ts';
 import { assignedSeed } from '../../src/core/grading/assignment.ts';
 import { markTexts as t } from '../../src/languages/en/class/marks.ts';
-import { swarmlab } from '../cli/swarmlab.ts';
 import { EXPECTED, fixture, LINKS, readFixture } from './fixtures-1.7.0.ts';
-
-const root = mkdtempSync(join(tmpdir(), 'swarmlab-class-promises-'));
-afterAll(() => rmSync(root, { recursive: true }));
+import { copyClass, grade } from './stored-class.ts';
 
 const PLAN = readPlan(LINKS.homework.replace('#/class/', ''))!;
 const report = handInReports(readFixture('hand-in/from-home.json'))[0]!;
 const DROPPED = { key: reportKey(report), report };
 
-function copyOf(name: string): string {
-	const folder = mkdtempSync(join(root, name));
-	cpSync(fixture(name), folder, { recursive: true });
-	return join(folder, 'swarmlab-class.jsonl');
-}
-
+const copyOf = (name: string): string => copyClass(fixture(name));
 const open = (path: string): Classroom => new Classroom(new ClassFile(path), new Map());
-
-const markIn = (row: DSVRowString) => ({
-	verdict: row['Verdict'],
-	points: row['Points'] === '' ? '' : Number(row['Points']),
-	of: Number(row['Out of']),
-	done: Number(row['Steps done']),
-	number: row['Student number'],
-	findings: row['Findings']
-});
-
-async function grade(...argv: string[]) {
-	const csv = join(root, 'marks.csv');
-	const { code, ...printed } = await swarmlab('grade', ...argv, '--csv', csv);
-	expect(code).toBe(0);
-	const rows = csvParse(readFileSync(csv, 'utf8').slice(1));
-	const marks = Object.fromEntries(rows.map((row) => [row['Learner']!, markIn(row)]));
-	expect(Object.keys(marks)).toHaveLength(rows.length);
-	return { ...printed, marks };
-}
 
 it.each(['homework', 'fromHome'] as const)('the class link "%s" has its homework and variant', (name) => {
 	const { dueUTC, learner, seed, marks: _, ...homework } = EXPECTED.homework;
@@ -86,7 +56,7 @@ it.each([
 it("files from home join their learner's row, and a solution is given as the reason for lost points", async () => {
 	const { marks, stdout } = await grade(copyOf('class-4'), fixture('hand-in'));
 	expect(marks).toMatchObject(EXPECTED.class4.withFilesFromHome);
-	for (const text of [stdout, marks['Learner C']!.findings])
+	for (const text of [stdout, marks['Learner C']!['findings']])
 		expect(text).toContain(t.losses.assisted('', 1, 10).slice(1));
 });
 
