@@ -4,7 +4,7 @@ import { groupBy } from './group-by.ts';
 import { shortId, withoutId } from './text/names.ts';
 import type { StoreView } from './reducers/stores.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
-import { sidesOf } from './raft/raft.ts';
+import { sidesOf } from './sides.ts';
 import { replicasView, type NodeRow, type TaskMark } from './replicas/replicas.ts';
 import { isEnded } from './task-states.ts';
 import { runningContainers } from './running.ts';
@@ -97,9 +97,7 @@ export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewM
 			? networks.map((network) => withListing(view, nodes, networkOf(view, store, network, nodes, connected)))
 			: [],
 		bridges: view.seenBy === '' ? bridgesOf(view, nodes) : [],
-		sides: sidesOf(view, view.managers())
-			.sort((a, b) => (a.letter < b.letter ? -1 : 1))
-			.map(({ machines }) => machines)
+		sides: view.partition.length > 0 ? sidesOf(view).map(({ machines }) => machines) : []
 	};
 }
 

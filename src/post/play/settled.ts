@@ -18,7 +18,7 @@ export function isSettled(view: ClusterView): boolean {
 	if (!majority || !store) return true;
 	if (!majority.includes(view.leader()?.machine ?? '')) return false;
 	const up = sidesOf(view)
-		.flat()
+		.flatMap(({ members }) => members)
 		.map((name) => view.machine(name).nodeId);
 	const mayComeBack = view.commands.some(({ at, line }) => view.now - at < SETTLING_MS && BRINGS_NODE_BACK.test(line));
 	const hasStaleStatus = ({ id, state }: NodeSummary): boolean =>

@@ -47,7 +47,7 @@ function isSettling({ view, sim }: Simulation): boolean {
 	const leader = view.leader()?.machine;
 	const store = view.bestStore();
 	if (leader === undefined || !store) return false;
-	const reached = sidesOf(view).find((side) => side.includes(leader)) ?? [];
+	const reached = sidesOf(view).find(({ members }) => members.includes(leader))?.members ?? [];
 	const isReached = (id: string): boolean => reached.some((name) => view.machine(name).nodeId === id);
 	const isMisjudged = [...store.nodes.values()].some(({ id, state }) => (state === 'ready') !== isReached(id));
 	// Only expect a node's state to change soon after a disruption. A firewalled or locked node stays down forever.

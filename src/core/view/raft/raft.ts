@@ -6,6 +6,7 @@ import type { RaftState } from '../reducers/rafts.ts';
 import type { StoreView } from '../reducers/stores.ts';
 import { conditionOf, markMachine, memberNode, type MachineMark, type ShapeOf } from '../machine-mark.ts';
 import { isWanted } from '../task-states.ts';
+import { isInRaft, sidesOf, type Side } from '../sides.ts';
 
 /** View model of the Raft diagram and its text alternative. Times are in virtual ms. */
 export interface RaftViewModel {
@@ -67,16 +68,6 @@ export interface RaftManager {
 	lastIndex: number;
 	commit: number;
 	seq: number | undefined;
-}
-
-export interface Side {
-	/** The side's label. The side with the quorum is 'A', and the others follow by number of managers. */
-	letter: string;
-	machines: string[];
-	managers: string[];
-	/** Number of running managers on this side. */
-	running: number;
-	isMajority: boolean;
 }
 
 export interface RaftLog {
@@ -161,22 +152,17 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 	const store = view.bestStore();
 	const nodeOf = (name: string) => nodeNamed(store, name);
 	const leader = view.leader();
-	const partition = sidesOf(view, names);
+	const partition = view.partition.length > 0 ? sidesOf(view) : [];
 	const sideOf = (name: string): number =>
 		Math.max(
 			0,
 			partition.findIndex((side) => side.machines.includes(name))
 		);
-	const runs = (name: string): boolean => isRunning(view, name);
+	const runs = (name: string): boolean => isInRaft(view, name);
 	const needed = Math.floor(names.length / 2) + 1;
 	// The main side of a partition is the one with the quorum, or else the one with the most managers.
-	const main =
-		partition.length > 0
-			? Math.max(
-					0,
-					partition.findIndex((side) => side.letter === 'A')
-				)
-			: 0;
+	const weightOf = ({ isMajority, managers }: Side): number => (isMajority ? Infinity : managers.length);
+	const main = partition.reduce((best, side, i) => (weightOf(side) > weightOf(partition[best]!) ? i : best), 0);
 	const managers = names.map((name): RaftManager => {
 		const raft = view.rafts.get(name);
 		const side = sideOf(name);
@@ -278,27 +264,6 @@ export function nodeNamed(store: StoreView | undefined, machine: string) {
 	return found;
 }
 
-function isRunning(view: ClusterView, name: string): boolean {
-	return conditionOf(view, name) === 'up' && (view.rafts.get(name)?.role ?? 'stopped') !== 'stopped';
-}
-
-/** Returns the sides of a network partition in display order, which is that of their letters. */
-export function sidesOf(view: ClusterView, managers: string[]): Side[] {
-	const needed = Math.floor(managers.length / 2) + 1;
-	const sides = view.partition
-		.map((machines) => {
-			const own = managers.filter((name) => machines.includes(name));
-			const running = own.filter((name) => isRunning(view, name)).length;
-			return { letter: '', machines, managers: own, running, isMajority: managers.length > 0 && running >= needed };
-		})
-		.filter((side) => side.machines.length > 0);
-	const byWeight = [...sides].sort(
-		(a, b) => Number(b.isMajority) - Number(a.isMajority) || b.managers.length - a.managers.length
-	);
-	byWeight.forEach((side, i) => (side.letter = String.fromCharCode(65 + i)));
-	return byWeight;
-}
-
 function lastIndexOf(raft: RaftState | undefined): number {
 	return raft?.log.at(-1)?.index ?? raft?.snapshotTo ?? 0;
 }
@@ -359,7 +324,7 @@ function managerSummaryOf(view: ClusterView, manager: RaftManager, needed: numbe
 	const { machine, role } = manager;
 	const store = view.stores.get(machine);
 	const nodes = [...(store?.nodes.values() ?? [])].filter((node) => node.hostname !== '');
-	const peers = [...view.rafts.keys()].filter((name) => isRunning(view, name));
+	const peers = [...view.rafts.keys()].filter((name) => isInRaft(view, name));
 	const side = view.partition.find((machines) => machines.includes(machine));
 	const reached = peers.filter((name) => !side || side.includes(name)).length;
 	const follows = manager.follows;

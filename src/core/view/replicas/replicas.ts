@@ -25,6 +25,7 @@ import { isEnded, isWanted } from '../task-states.ts';
 import { isUpdating, shortImage, Versions } from '../versions.ts';
 import { visitorsStrips, type VisitorsStrip } from '../requests/visitors.ts';
 import { volumesOn, type VolumeMark } from './volumes.ts';
+import { sidesOf } from '../sides.ts';
 
 /** View model of the Replicas diagram and its text alternative. Times are in virtual ms. */
 export interface ReplicasViewModel {
@@ -44,6 +45,8 @@ export interface ReplicasViewModel {
 	/** Unassigned tasks and placeholders for empty slots, sorted by name. */
 	waiting: TaskMark[];
 	visitors: VisitorsStrip[];
+	/** The trace event of the partition, if there is one. */
+	splitSeq: number | undefined;
 	/** The images on machines and in registries. Only set if the user has turned on that display. */
 	images?: ImagesView;
 }
@@ -121,7 +124,7 @@ export interface NodeRow {
 	/** True for a machine outside the cluster, such as the learner's laptop. */
 	isOutside: boolean;
 	link: ManagerLink;
-	/** The index of the machine's side of a partition, or -1. */
+	/** The index of the machine's side in `sidesOf`, or -1 if there's no partition. */
 	side: number;
 	/** The node's labels that affect where tasks go, such as 'zone=east'. */
 	labels: string[];
@@ -242,7 +245,8 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 		services: bands,
 		nodeRows,
 		waiting: waiting.sort((a, b) => byName(a.name, b.name)),
-		visitors: visitorsStrips(view)
+		visitors: visitorsStrips(view),
+		splitSeq: view.partition.length > 0 ? view.seqOf('partition') : undefined
 	};
 }
 
@@ -351,11 +355,12 @@ function rowsOf(
 	const labelsOf = usedLabels(services, view.lessonLabels);
 	const reservations = reservationsByNode(nodes, services, [...(store?.tasks.values() ?? [])]);
 	const linkOf = managerLinks(view);
+	const sides = view.partition.length > 0 ? sidesOf(view) : [];
 	const placeOf = (mark: MachineMark): Pick<NodeRow, 'mark' | 'isOutside' | 'link' | 'side'> => ({
 		mark,
 		isOutside: view.machines.get(mark.machine)?.isOutside ?? false,
 		link: linkOf(mark),
-		side: view.partition.findIndex((side) => side.includes(mark.machine))
+		side: sides.findIndex(({ machines }) => machines.includes(mark.machine))
 	});
 	for (const node of nodes) {
 		const mark = markMachine(view, node.hostname || node.id.slice(0, 8), node, shapeOf);

@@ -8,6 +8,8 @@ export const machine = {
 	leader: ['manager, leader', 'leader'] as [string, string],
 	/** Name of the drawing that shows only the machines. */
 	all: 'Machines',
+	/** Labels the line between the sides of a partition. */
+	split: 'Network split',
 	notInSwarm: 'not in a swarm',
 	joining: 'trying to join',
 	/** Label for a stale node whose machine has rejoined with a new node ID. */

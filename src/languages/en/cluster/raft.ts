@@ -1,5 +1,6 @@
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
-import type { ManagerSummary, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft/raft.ts';
+import type { ManagerSummary, Quorum, RaftManager, RaftViewModel } from '../../../core/view/raft/raft.ts';
+import type { Side } from '../../../core/view/sides.ts';
 import { clock, THIN_SPACE } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { count, list } from './phrases.ts';

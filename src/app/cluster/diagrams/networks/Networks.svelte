@@ -7,7 +7,7 @@
 	import { visitorsStrips } from '../../../../core/view/requests/visitors.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
-	import ReplicasVisitors from '../replicas/ReplicasVisitors.svelte';
+	import Visitors from '../rows/Visitors.svelte';
 	import { visitorsSecond } from '../../../../core/view/requests/redraw-key.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
@@ -28,13 +28,7 @@
 	{#snippet drawn(size)}
 		{#if size !== 'peek' && visitors.length > 0}
 			<div use:space.observe>
-				<ReplicasVisitors
-					view={{ visitors }}
-					space={space.width}
-					texts={CLUSTER_TEXTS[language]}
-					onfocus={onpick}
-					{onmenu}
-				/>
+				<Visitors view={{ visitors }} space={space.width} texts={CLUSTER_TEXTS[language]} onfocus={onpick} {onmenu} />
 			</div>
 		{/if}
 		<NetworksDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />

@@ -3,44 +3,33 @@
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import Labels from '../glyphs/Labels.svelte';
-	import MachineRow from '../glyphs/MachineRow.svelte';
 	import { serviceStyle } from '../glyphs/service-style.ts';
-	import { outlineChange, translate } from '../motion.ts';
+	import { translate } from '../motion.ts';
+	import Row from '../rows/Row.svelte';
+	import type { RowHead } from '../rows/row-head.ts';
 	import type { PlacedRow } from './row-layout.ts';
 	import { CYLINDER } from './seats.ts';
 
 	interface Props {
 		row: PlacedRow;
+		head: RowHead;
 		texts: ClusterTexts;
+		moves: boolean;
 		reduced: boolean;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
 
-	let { row, texts, reduced, patterns }: Props = $props();
-	let { width, height, scene, meter, sign } = $derived(row);
-	let { key, mark } = $derived(scene.node);
+	let { row, head, texts, moves, reduced, patterns }: Props = $props();
+	let { scene, meter, sign } = $derived(row);
+	let { mark } = $derived(scene.node);
 	let label = $derived(
 		[texts.machine.label(mark), ...scene.node.labels, ...(scene.message?.wordings.slice(0, 1) ?? [])].join(texts.comma)
 	);
 </script>
 
-<g class={scene.emphasis}>
-	<g
-		class="node"
-		transform={translate(row)}
-		data-mark="node {key}"
-		data-machine={mark.machine}
-		data-seq={mark.seq}
-		role="graphics-symbol"
-		aria-label={label}
-		use:outlineChange={{
-			key: `${mark.state} ${mark.manager} ${mark.availability} ${mark.condition}${mark.away}`,
-			reduced
-		}}
-	>
-		<MachineRow {mark} {width} {height} head={row.head} name={row.name} subtitles={row.subtitles} />
-		{#if scene.emphasis === 'subject'}<rect class="glow" {width} {height} rx="6" />{/if}
+<g>
+	<Row {row} {head} subtitles={scene.subtitles} {label} emphasis={scene.emphasis} {moves} {reduced}>
 		{#if meter}
 			<g transform={translate(meter)} data-meter>
 				<rect class="trough" width={meter.width} height={meter.height} />
@@ -65,10 +54,10 @@
 				d={sign.kind === 'yes' ? 'M-4 0l3 3.5 5.5-7' : 'M-3.5-3.5l7 7m0-7-7 7'}
 			/>{/if}
 		<Labels labels={row.labels} />
-	</g>
+	</Row>
 	{#each row.volumes as { key, volume, labels, ...box } (key)}
 		<g
-			class="volume"
+			class="volume {scene.emphasis}"
 			transform={translate(box)}
 			data-mark="volume {volume.machine} {volume.name}"
 			data-menu="volume"
@@ -90,7 +79,6 @@
 </g>
 
 <style>
-	.node,
 	.volume {
 		outline: none;
 		cursor: pointer;
@@ -100,17 +88,11 @@
 		opacity: 0.45;
 	}
 
-	.glow,
 	.edge,
 	.lacking,
 	.ring,
 	path {
 		fill: none;
-	}
-
-	.glow {
-		stroke: var(--honey);
-		stroke-width: 2.5;
 	}
 
 	.trough {

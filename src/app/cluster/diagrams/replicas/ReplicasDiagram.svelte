@@ -3,26 +3,22 @@
 	visitors have a line below.
 -->
 <script lang="ts">
-	import { onMount } from 'svelte';
 	import { groupBy } from '../../../../core/view/group-by.ts';
 	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { replicasSentence } from '../../../../languages/narration/text-alternative.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
-	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
-	import { enlarger } from '../frame/enlarge.ts';
 	import { inBatches } from '../frame/in-batches.svelte.ts';
-	import { MotionState } from '../frame/motion-state.svelte.ts';
-	import { availableSpace, measuredSize } from '../frame/size.svelte.ts';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import { isNewTask } from '../glyphs/task-style.ts';
 	import type { Box } from '../layout/boxes.ts';
 	import { IMAGES } from '../lazy.ts';
 	import type { Point } from '../motion.ts';
+	import { RowSpace } from '../rows/row-space.svelte.ts';
+	import Rows from '../rows/Rows.svelte';
 	import NodeRow from './NodeRow.svelte';
-	import { replicasLayout, type ReplicasLayout } from './replicas-layout.ts';
-	import ReplicasVisitors from './ReplicasVisitors.svelte';
+	import { replicasLayout } from './replicas-layout.ts';
 	import { dependsOnTime, sceneOf, type Scene } from './scene.ts';
 	import { looksSame, type TaskItem } from './seats.ts';
 	import Task from './Task.svelte';
@@ -39,8 +35,6 @@
 	 * them would make the layout jump.
 	 */
 	const NOTICEABLE_MS = 500;
-	/** On the stage, the drawing is enlarged up to this factor, as long as its layout stays this wide, in px. */
-	const STAGE = { zoom: 1.3, width: 620 };
 	const TASKS_PER_FRAME = 50;
 	/** With more tasks than this, nothing moves, and no task follows the clock. */
 	const MAX_ANIMATED = 80;
@@ -49,16 +43,10 @@
 
 	let { view, now, speed, playing, size, language, still, isAsked = false, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
-	const motion = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const space = availableSpace(
-		size,
-		size === 'focus' ? 1050 : size === 'phone' ? 390 : 260,
-		size === 'peek' ? 150 : 340
-	);
-	const visitors = measuredSize(0, 0);
+	const space = new RowSpace(size, () => still?.frames ?? [view]);
+	const { motion } = space;
 	let texts = $derived(CLUSTER_TEXTS[language]);
-	let peek = $derived(size === 'peek');
 	let textNow = $derived(coarseTime(now, speed));
 	let isTimed = $derived(dependsOnTime(view));
 	let sceneNow = $derived(isTimed ? textNow : view.now);
@@ -79,44 +67,31 @@
 	let details = $derived(IMAGES.loaded);
 	let images = $derived(view.images && details?.imagePlacer(view.images, texts));
 
-	const enlarge = enlarger();
 	/** The last layout's form. It only gets roomier again when the situation changes, so it doesn't flicker as tasks come and go. */
 	let last = { situation: '', form: 0 };
 	let layout = $derived.by(() => {
 		const shown = still && frames?.[still.index];
 		const scene = shown ?? present;
 		const scenes = shown ? frames!.filter((one) => one !== undefined) : [scene];
-		const height = space.height - visitors.height;
+		const { width, height } = space.box;
 		const wants = view.services.map(({ id, wanted, running, update }) => [
 			id,
 			wanted,
 			running >= wanted,
 			update?.state
 		]);
-		const situation = still ? 'story' : [space.width, height, language, view.nodeRows.length, !images, wants].join();
+		const situation = still ? 'story' : [width, height, language, view.nodeRows.length, !images, wants].join();
 		const fromForm = situation === last.situation && !still ? last.form : 0;
-		const layoutAt = (width: number, room: number, fills = false): ReplicasLayout =>
-			replicasLayout(scenes, { width, height: room, texts, images, fromForm, fills })(scene);
-		// Only the roomiest form is ever enlarged.
-		const plain = layoutAt(space.width, height, space.isStage && fromForm > 0);
-		last = { situation, form: plain.form };
-		if (!space.isStage || fromForm > 0) return { ...plain, zoom: 1 };
-		const { width, zoom } = enlarge(
-			space,
-			{ minWidth: Math.max(STAGE.width, Math.floor(space.width / STAGE.zoom)), reserved: visitors.height },
-			(across) => {
-				const narrower = across < space.width && plain.form === 0 ? layoutAt(across, height) : plain;
-				// Don't grow at the cost of a detail. The plain layout is too wide for any zoom.
-				return narrower.form === plain.form ? narrower : plain;
-			}
-		);
-		return { ...layoutAt(width, height / zoom, true), zoom };
+		const clusters = shown ? still!.frames : undefined;
+		const placed = replicasLayout(scenes, { ...space.box, texts, images, fromForm, clusters })(scene);
+		last = { situation, form: placed.form };
+		return placed;
 	});
 
 	type Placed = TaskItem & Box & { group: string };
 	const tasks = inBatches(
 		() => {
-			const waiting = layout.panel?.services.flatMap((service) => service.waiting) ?? [];
+			const waiting = layout.panel.services.flatMap((service) => service.waiting);
 			const groups = [...layout.rows.map(({ key, tasks }) => [key, tasks] as const), ['', waiting] as const];
 			return new Map(
 				groups.flatMap(([group, own]) => own.map((task): [string, Placed] => [task.key, { ...task, group }]))
@@ -127,21 +102,19 @@
 	);
 	let groups = $derived(groupBy([...tasks.current.values()], ({ group }) => group));
 
-	let isMounted = $state(false);
-	onMount(() => void (isMounted = true));
 	// `isFew` and `moves` aren't derived, because Svelte would check every task whenever one of their inputs changes.
 	let isFew = $state(tasks.current.size <= MAX_ANIMATED);
 	let moves = $state(false);
 	$effect.pre(() => {
 		isFew = tasks.current.size <= MAX_ANIMATED;
-		moves = isMounted && isFew && motion.canAnimate(speed);
+		moves = isFew && space.moves(speed);
 	});
 
 	/** Returns a task's way from its service in the panel along its machine's wire, if it has just been assigned. */
 	function routeOf({ task, emphasis, x, y, width, height }: TaskItem & Box): Point[] | undefined {
 		const isFresh = still ? emphasis === 'subject' : task.state !== 'running' || now - task.createdAt < FRESH_MS;
 		if (!moves || !isFresh || task.isPlain || task.stopping || task.err !== '') return undefined;
-		const from = layout.panel?.services.find(({ band }) => band.name === task.service);
+		const from = layout.panel.services.find(({ band }) => band.name === task.service);
 		const row = layout.rows.findLast(({ scene }) => scene.node.mark.machine === task.node);
 		const wire = layout.wires.find(({ key }) => key === row?.key);
 		if (!from || !wire) return undefined;
@@ -155,54 +128,44 @@
 </script>
 
 {#if view.nodeRows.length === 0}
-	<Empty title={texts.replicas.noSwarm} text="" {peek} />
+	<Empty title={texts.replicas.noSwarm} text="" />
 {:else}
-	<div class="replicas" use:space.observe use:motion.observe>
-		<Drawing
-			name={texts.replicas.name}
-			sentence={replicasSentence(view, language, { isAsked })}
-			width={layout.width}
-			height={layout.height}
-			zoom={layout.zoom}
-			{peek}
-			{onfocus}
-			{onmenu}
-		>
-			<Patterns id={uid} />
-			{#if layout.panel}<WantedPanel panel={layout.panel} {texts} patterns={uid} />{/if}
-			{#each layout.rows as row (row.key)}
-				<NodeRow {row} {texts} reduced={motion.reduced} patterns={uid} />
-				{#if details && row.images}<details.ImageList rows={row.images} />{/if}
-			{/each}
-			<Wires wires={layout.wires} {moves} />
-			{#each [...layout.rows, undefined] as row (row?.key ?? '')}
-				<g role="group" aria-label={row?.scene.node.mark.machine ?? texts.replicas.waiting}>
-					{#each groups.get(row?.key ?? '') ?? [] as place (place.key)}
-						{@const isLive = isFew && place.labels.length > 0}
-						<Task
-							{place}
-							label={isLive ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}
-							isNew={isLive && !still && !peek && isNewTask(place.task, textNow, speed)}
-							{moves}
-							reduced={motion.reduced && isLive}
-							{routeOf}
-							patterns={uid}
-						/>
-					{/each}
-				</g>
-			{/each}
-			{#each layout.registries as rows (rows.key)}
-				{#if details}<details.ImageList {rows} isRegistry />{/if}
-			{/each}
-		</Drawing>
-		{#if !peek}
-			<div use:visitors.observe><ReplicasVisitors {view} space={space.width} {texts} {onfocus} {onmenu} /></div>
-		{/if}
-	</div>
+	<Rows
+		view="replicas"
+		sentence={replicasSentence(view, language, { isAsked })}
+		{space}
+		frame={layout.frame}
+		height={layout.height}
+		cluster={view}
+		{texts}
+		{onfocus}
+		{onmenu}
+	>
+		<Patterns id={uid} />
+		<WantedPanel panel={layout.panel} {texts} patterns={uid} />
+		{#each layout.rows as row (row.key)}
+			<NodeRow {row} head={layout.frame.head} {texts} {moves} reduced={motion.reduced} patterns={uid} />
+			{#if details && row.images}<details.ImageList rows={row.images} />{/if}
+		{/each}
+		<Wires wires={layout.wires} {moves} />
+		{#each [...layout.rows, undefined] as row (row?.key ?? '')}
+			<g role="group" aria-label={row?.scene.node.mark.machine ?? texts.replicas.waiting}>
+				{#each groups.get(row?.key ?? '') ?? [] as place (place.key)}
+					{@const isLive = isFew && place.labels.length > 0}
+					<Task
+						{place}
+						label={isLive ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}
+						isNew={isLive && !still && isNewTask(place.task, textNow, speed)}
+						{moves}
+						reduced={motion.reduced && isLive}
+						{routeOf}
+						patterns={uid}
+					/>
+				{/each}
+			</g>
+		{/each}
+		{#each layout.registries as rows (rows.key)}
+			{#if details}<details.ImageList {rows} isRegistry />{/if}
+		{/each}
+	</Rows>
 {/if}
-
-<style>
-	.replicas > :global(svg) {
-		display: block;
-	}
-</style>

@@ -35,7 +35,7 @@
 	data-machine={task.node || undefined}
 	role="graphics-symbol"
 	aria-label={label}
-	use:glide={{ x: place.x, y: place.y, moves, ms: 160 }}
+	use:glide={{ x: place.x, y: place.y, moves }}
 	use:outlineChange={{ key: `${task.state} ${task.desired} ${task.health}`, reduced }}
 >
 	<g use:travel={() => routeOf(place)}>

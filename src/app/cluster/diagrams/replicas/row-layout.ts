@@ -1,25 +1,19 @@
 // Lays out the machines' rows. From left to right, a row has a name, labels, reservations, tasks and a note.
 import { max, scaleLinear, sum } from 'd3';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import { ROW_HEADS, SUBTITLE, type RowHead } from '../glyphs/machine-row.ts';
 import type { Box } from '../layout/boxes.ts';
 import { labelAt, linesIn, mono, sans, widthIn, type Font, type Label } from '../layout/labels.ts';
 import type { Point } from '../motion.ts';
+import type { Frame, FrameRow } from '../rows/frame.ts';
+import { fittingSubtitle } from '../rows/row-head.ts';
 import type { Density } from './densities.ts';
 import type { ImagePlacer, ImageRows } from './image-rows.ts';
 import type { Note, RowScene, Scene } from './scene.ts';
 import { seat, seated, taskItem, volumeItem, type Seating, type TaskItem, type VolumeItem } from './seats.ts';
 
 /** A machine's row. Only its tasks' and volumes' positions are absolute, and the rest is relative to its corner. */
-export interface PlacedRow extends Box {
-	/** Identifies the row throughout a story, also if its machine joins. */
-	key: string;
+export interface PlacedRow extends FrameRow {
 	scene: RowScene;
-	head: RowHead;
-	/** The width of the icon, the name and its subtitles. */
-	headWidth: number;
-	name: string[];
-	subtitles: RowScene['subtitle'][];
 	labels: Label[];
 	/** The centre of the tick or cross before the note. */
 	sign: (Point & { kind: 'yes' | 'no' }) | undefined;
@@ -37,14 +31,14 @@ export interface Meter extends Box {
 
 /** The sizes of one machine's row, which hold in all frames. */
 export interface RowPlan {
+	/** The height that the row's content needs. */
 	height: number;
-	/** Lays out the row as it is in one frame. Returns undefined if that frame doesn't have it. */
-	place(scene: Scene, box: Box): PlacedRow | undefined;
+	/** Lays out the row as it is in one frame. */
+	place(scene: Scene, box: FrameRow): PlacedRow;
 }
 
 interface RowOptions {
 	density: Density;
-	width: number;
 	texts: ClusterTexts;
 	images: ImagePlacer | undefined;
 }
@@ -53,41 +47,31 @@ const PAD = 8;
 const SIGN = 14;
 const LINE = 13;
 const METER = { height: 9, least: 40, most: 130, share: 0.18 };
-/** Rows that are narrower than this many px have a smaller icon, or neither a subtitle nor labels and reservations. */
-const WIDTH_FOR = { largeHead: 340, details: 200 };
+/** Rows that are narrower than this many px have neither labels nor reservations. */
+const WIDTH_FOR_DETAILS = 200;
 /** Labels are left out if the tasks would have fewer px than this. */
 const MIN_BODY = 90;
-const MAX_HEAD_SHARE = 0.45;
 const MAX_NOTE_SHARE = 0.5;
 
-/** @param scenes the frames of a story, or only the present */
-export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan[] {
-	const { density, width, texts, images } = options;
-	const all = scenes.flatMap(({ rows }) => rows);
-	const hasDetails = width >= WIDTH_FOR.details && density.label !== 'none';
-	const hasSubtitle = density.hasSubtitle && hasDetails;
-	const head = density.head === ROW_HEADS.large && width < WIDTH_FOR.largeHead ? ROW_HEADS.medium : density.head;
-	const headRoom = width * MAX_HEAD_SHARE - head.x;
-	const nameOf = ({ node }: RowScene): string[] => linesIn(node.mark.machine, Math.max(headRoom, 60), mono(head.px));
-	const subtitleWidth = ({ text, isFault }: RowScene['subtitle']): number =>
-		widthIn(text, sans(SUBTITLE.px, isFault ? 600 : 500));
-	// Every row has room for the longest usual subtitle, so that an election or a power cut moves no task.
-	const isCrowded = width < WIDTH_FOR.largeHead || all.some(({ node }) => node.reservations ?? node.labels.length > 0);
-	const usual = [texts.machine.kind.manager, texts.machine.condition.off, texts.machine.leader[isCrowded ? 1 : 0]];
-	const subtitleRoom = hasSubtitle ? max(usual, (text, i) => subtitleWidth({ text, isFault: i === 1 }))! : 0;
-	const names = max(all, (row) => max(nameOf(row), (line) => widthIn(line, mono(head.px)))) ?? 0;
-	const textRoom = Math.max(names, subtitleRoom);
-	const hasFollowers = all.some(({ node: { mark } }) => mark.manager !== '' && !mark.leader);
-	const subtitlesOf = ({ subtitle, node: { mark } }: RowScene): RowScene['subtitle'][] =>
-		[
-			subtitle,
-			{ text: mark.leader && hasFollowers ? texts.machine.leader[1] : texts.machine.kind[mark.shape], isFault: false }
-		]
-			.slice(0, mark.state === 'none' ? 1 : 2)
-			.filter((one) => hasSubtitle && subtitleWidth(one) <= textRoom)
-			.slice(0, 1);
+/**
+ * @param scenes the scenes of a story, or only the present, each with its frame
+ * @returns a plan for each row, by its key
+ */
+export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions): Map<string, RowPlan> {
+	const { density, texts, images } = options;
+	const groups = sameRows(scenes);
+	const all = [...groups.values()].flat();
+	const {
+		head,
+		rows: [first]
+	} = [...scenes.values()].find(({ rows }) => rows.length > 0) ?? [...scenes.values()][0]!;
+	const { width = 0, height: rowHeight = 0 } = first ?? {};
+	const hasDetails = width >= WIDTH_FOR_DETAILS && density.label !== 'none';
+	const mostLines = Math.max(1, Math.floor((rowHeight - 2) / LINE));
+	const isSaid = ({ subtitles, node }: RowScene): boolean =>
+		fittingSubtitle(subtitles, node.mark.machine, head, rowHeight) === subtitles[0];
 
-	const labelsX = head.x + textRoom + PAD;
+	const labelsX = head.width + PAD;
 	const hasMeters = hasDetails && all.some(({ node }) => node.reservations);
 	const meterWidth = hasMeters ? Math.max(METER.least, Math.min(METER.most, width * METER.share)) : 0;
 	const labelFont = mono(11, 500);
@@ -95,18 +79,18 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 		node.labels.flatMap((label) => linesIn(label, width / 4, labelFont));
 	const labelsWidth = max(all.flatMap(labelLines), (line) => widthIn(line, labelFont) + PAD) ?? 0;
 	const hasLabels = hasDetails && width - labelsX - labelsWidth - meterWidth >= MIN_BODY;
-	const labelsOf = (row: RowScene): string[] => (hasLabels ? labelLines(row) : []);
+	const labelsOf = (row: RowScene): string[] => (hasLabels ? labelLines(row).slice(0, mostLines) : []);
 	const meterX = labelsX + (hasLabels ? labelsWidth : 0);
 	const meterOf = meters(all, meterWidth);
 	const tasksX = meterX + (meterWidth && meterWidth + PAD);
 	const body = width - tasksX - PAD;
 
-	return [...sameRows(scenes)].map(([key, frames]) => {
+	function planOf(frames: RowScene[]): RowPlan {
 		const isEmpty = frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
 		const notes = new Map(
 			frames.map((row) => {
-				const note = noteOf(row, subtitlesOf(row)[0] === row.subtitle, texts);
-				return [row, note && fitNote(note, isEmpty ? body : body * MAX_NOTE_SHARE, density)];
+				const note = noteOf(row, isSaid(row), texts);
+				return [row, note && fitNote(note, isEmpty ? body : body * MAX_NOTE_SHARE, density, mostLines)];
 			})
 		);
 		const noteWidth = max(notes.values(), (note) => note && note.width + PAD) ?? 0;
@@ -123,16 +107,12 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 		);
 		const { mark } = frames[0]!.node;
 		const imageRows = mark.isFormer ? undefined : images?.onNode(mark.machine, width - labelsX - PAD);
-		const padding = Math.min(density.row - density.task, 2 * density.gap + 4);
-		const lines = max(frames, (row) =>
-			Math.max(nameOf(row).length + subtitlesOf(row).length, labelsOf(row).length, notes.get(row)?.lines.length ?? 0)
-		)!;
 		const below = imageRows?.height ?? 0;
-		const height = Math.max(density.row, Math.max(seating.height + padding, lines * LINE + 2) + below);
+		const lines = max(notes.values(), (note) => note?.lines.length) ?? 1;
+		const height = Math.max(seating.height && seating.height + density.gap, lines * LINE + 2) + below;
 
-		function place({ rows }: Scene, box: Box): PlacedRow | undefined {
-			const row = frames.find((one) => rows.includes(one));
-			if (!row) return undefined;
+		function place({ rows }: Scene, box: FrameRow): PlacedRow {
+			const row = frames.find((one) => rows.includes(one))!;
 			const middle = (box.height - below) / 2;
 			const lineAt = (i: number, count: number): number => middle + (i - (count - 1) / 2) * LINE;
 			const note = notes.get(row);
@@ -140,18 +120,15 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 			const [tasks, volumes] = items.get(row)!;
 			const origin = { x: box.x + tasksX, y: box.y + Math.round(middle - seating.height / 2) };
 			const free =
-				hasSubtitle && row.lacking === 0 && row.node.reservations ? texts.replicas.free(row.node.reservations) : '';
+				head.hasSubtitle && row.lacking === 0 && row.node.reservations
+					? texts.replicas.free(row.node.reservations)
+					: '';
 			const hasFree = free !== '' && widthIn(free, sans(11)) <= meterWidth;
 			const meterY = Math.round(middle - (hasFree ? METER.height + 2 : METER.height / 2));
 			const noteX = width - PAD - (note?.width ?? 0);
 			return {
 				...box,
-				key,
 				scene: row,
-				head,
-				headWidth: head.x + textRoom,
-				name: nameOf(row),
-				subtitles: subtitlesOf(row),
 				labels: [
 					...own.map((line, i) => labelAt(line, labelsX, lineAt(i, own.length), labelFont, 'quiet')),
 					...(hasFree ? [labelAt(free, meterX, middle + 7, sans(11), 'quiet')] : []),
@@ -167,30 +144,27 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 			};
 		}
 		return { height, place };
-	});
+	}
+	return new Map([...groups].map(([key, frames]) => [key, planOf(frames)]));
 }
 
-/** Groups the frames' rows by their node, in the order of the frame that has the most. A machine is the node that it becomes. */
-function sameRows(scenes: readonly Scene[]): Map<string, RowScene[]> {
+/** Groups the scenes' rows by their keys. */
+function sameRows(scenes: ReadonlyMap<Scene, Frame>): Map<string, RowScene[]> {
 	const groups = new Map<string, RowScene[]>();
-	const nodes = scenes.flatMap(({ rows }) => rows.map(({ node }) => node)).filter(({ mark }) => mark.state !== 'none');
-	for (const { rows } of scenes.toSorted((a, b) => b.rows.length - a.rows.length))
-		for (const row of rows) {
-			const { mark } = row.node;
-			const { key } =
-				(mark.state === 'none' && nodes.findLast((node) => node.mark.machine === mark.machine)) || row.node;
-			groups.set(key, [...(groups.get(key) ?? []), row]);
-		}
+	for (const [scene, frame] of scenes) {
+		const own = new Map(scene.rows.map((row) => [row.node, row]));
+		for (const { key, node } of frame.rows) groups.set(key, [...(groups.get(key) ?? []), own.get(node)!]);
+	}
 	return groups;
 }
 
 /** @param hasSubtitle true if the row's subtitle is drawn. Otherwise, the note says what has happened to the machine. */
 function noteOf(
-	{ message, status, subtitle, node }: RowScene,
+	{ message, status, subtitles: [subtitle], node }: RowScene,
 	hasSubtitle: boolean,
 	{ comma }: ClusterTexts
 ): Note | undefined {
-	if (message) return message;
+	if (message || !subtitle) return message;
 	const isUnusual = subtitle.isFault || node.link === 'none' || node.mark.instead !== undefined;
 	const words = [...(isUnusual && !hasSubtitle ? [subtitle.text] : []), ...status];
 	if (words.length === 0) return undefined;
@@ -208,17 +182,17 @@ interface FittedNote extends Note {
 }
 
 /** Chooses the longest wording that fits. Without room for words, only a note's sign is left. */
-function fitNote(note: Note, room: number, { px, label, hasSubtitle }: Density): FittedNote {
+function fitNote(note: Note, room: number, { px, label }: Density, mostLines: number): FittedNote {
 	const font = note.isCommand ? mono(11, 500) : sans(px, note.tone === 'quiet' ? 500 : 600);
 	const sign = note.sign ? SIGN : 0;
-	const most = note.isCommand && label === 'name' ? 3 : hasSubtitle ? 2 : 1;
+	const most = Math.min(mostLines, note.isCommand && label === 'name' ? 3 : 2);
 	const isWhole = (lines: string[], text: string): boolean =>
 		lines.length === 1 || text.split(/[ \u2e80-\uffef]/).every((word) => widthIn(word, font) <= room - sign);
 	const wrapped = note.wordings
 		.map((text) => linesIn(text, room - sign, font))
 		.filter((lines, i) => isWhole(lines, note.wordings[i]!));
 	const shortest = label === 'none' ? [] : (wrapped.at(-1) ?? []);
-	const lines = wrapped.find(({ length }) => length <= most) ?? (shortest.length <= 3 ? shortest : []);
+	const lines = wrapped.find(({ length }) => length <= most) ?? (shortest.length <= mostLines ? shortest : []);
 	return { ...note, lines, font, width: sign + (max(lines, (line) => widthIn(line, font)) ?? 0) };
 }
 

@@ -12,8 +12,8 @@ import {
 import { isEnded } from '../../../../core/view/task-states.ts';
 import { commandText } from '../../../../core/view/text/trace-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import { inRowOrder, subtitleOf } from '../glyphs/machine-row.ts';
 import type { Tone } from '../layout/labels.ts';
+import { subtitlesOf, type Subtitle } from '../rows/row-head.ts';
 
 /** How an element is drawn in relation to the others. */
 export type Emphasis = 'subject' | 'usual' | 'dim';
@@ -36,7 +36,8 @@ export interface Note {
 
 export interface RowScene {
 	node: NodeRow;
-	subtitle: { text: string; isFault: boolean };
+	/** The words for below the name, best first. */
+	subtitles: Subtitle[];
 	tasks: TaskScene[];
 	/** The moment's message, or the scheduler's verdict. */
 	message: Note | undefined;
@@ -108,7 +109,7 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 	}
 
 	const leader = view.nodeRows.find(({ mark }) => mark.leader)?.mark.machine;
-	const rows = inRowOrder(view.nodeRows, ({ isOutside }) => isOutside).map((node): RowScene => {
+	const rows = view.nodeRows.map((node): RowScene => {
 		const { mark, history, link } = node;
 		const own = mark.isFormer ? undefined : mark.machine;
 		const drawn = [...boxesOf(node), ...history.filter((task) => isLingering(task, now) || named.includes(task.id))];
@@ -126,7 +127,7 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 		const isShort = refusal?.filter === 'resources' && refusal.lacks === node.reservations?.resource;
 		return {
 			node,
-			subtitle: subtitleFor(node, texts),
+			subtitles: subtitlesOf(node, texts),
 			tasks,
 			message: verdict || (arrow && arrowNote(arrow, texts)) || (hasTag ? tagNote(moment, texts) : undefined),
 			status: statusOf(node, texts),
@@ -184,17 +185,9 @@ function wordsOf(
 	return word === '' || word === last ? states : [`${word}${comma}${last}`, word];
 }
 
-/** A machine's mark no longer says why it's out of reach once it's Down, but its link does. */
-function subtitleFor({ mark, link }: NodeRow, texts: ClusterTexts): RowScene['subtitle'] {
-	const hasLeft = link === 'none' && mark.state === 'down' && !mark.isFormer && !mark.instead;
-	if (link === 'network' || hasLeft) return { text: texts.machine.away[hasLeft ? 'left' : 'cut'], isFault: true };
-	return subtitleOf(mark, texts);
-}
-
-function statusOf({ mark, side, link }: NodeRow, { machine, replicas: t }: ClusterTexts): string[] {
+function statusOf({ mark, link }: NodeRow, { machine }: ClusterTexts): string[] {
 	const isMember = mark.state !== 'none';
 	return [
-		...(side >= 0 ? [t.side(side)] : []),
 		...(mark.state === 'down' ? ['Down'] : isUnnoticed(mark) || link === 'network' ? [machine.unnoticed] : []),
 		...(isMember && mark.availability !== 'active' ? [mark.availability === 'drain' ? 'Drain' : 'Pause'] : []),
 		...(mark.troubles ?? []).map((trouble) => machine.broken[trouble])

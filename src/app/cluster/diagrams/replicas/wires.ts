@@ -4,6 +4,7 @@ import { between } from '../layout/boxes.ts';
 import { curved, straight } from '../layout/paths.ts';
 import type { Point } from '../motion.ts';
 import type { PlacedRow } from './row-layout.ts';
+import { BUS } from '../rows/frame.ts';
 
 export interface Wire {
 	key: string;
@@ -18,8 +19,6 @@ export interface Wire {
 	tip: (Point & { way: 1 | -1 }) | undefined;
 }
 
-/** The gap before each column of rows, if there are several, and the room above them for the wire that connects the columns. */
-export const BUS = { gap: 20, top: 5 };
 const CROSS_FROM_ROW = 7;
 /** The share of a wire that is before a fault in the network. Nearer to the panel, the wires are too close together. */
 const NETWORK_FAULT_AT = 0.62;

@@ -1,0 +1,47 @@
+import { max } from 'd3';
+import { onMount } from 'svelte';
+import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
+import type { DiagramSize } from '../diagram-props.ts';
+import { MotionState } from '../frame/motion-state.svelte.ts';
+import { availableSpace, type AvailableSpace } from '../frame/size.svelte.ts';
+import type { Extent } from '../layout/boxes.ts';
+import { zoomFor } from './frame.ts';
+import { VISITORS_HEIGHT } from './visitors.ts';
+
+const DEFAULTS: Readonly<Record<DiagramSize, Extent>> = {
+	focus: { width: 1050, height: 340 },
+	phone: { width: 390, height: 340 },
+	peek: { width: 700, height: 150 }
+};
+
+/** The room that a view of the rows has, and whether it may animate. Create it during component initialisation. */
+export class RowSpace {
+	readonly available: AvailableSpace;
+	readonly motion = new MotionState();
+	private isMounted = $state(false);
+
+	/** @param clusters returns all frames of a story, or only the present */
+	constructor(
+		size: DiagramSize,
+		private readonly clusters: () => readonly ReplicasViewModel[]
+	) {
+		this.available = availableSpace(size, DEFAULTS[size].width, DEFAULTS[size].height);
+		onMount(() => void (this.isMounted = true));
+	}
+
+	private readonly sites = $derived.by(() => max(this.clusters(), ({ visitors }) => visitors.length) ?? 0);
+	private readonly rows = $derived.by(() => max(this.clusters(), ({ nodeRows }) => nodeRows.length) ?? 0);
+
+	/** The size to lay out for, without the visitors' lines. The drawing is then enlarged by `zoom`. */
+	readonly box = $derived.by((): Extent & { zoom: number; fills: boolean } => {
+		const { width, isStage } = this.available;
+		const height = this.available.height - this.sites * VISITORS_HEIGHT;
+		const zoom = isStage ? zoomFor({ width, height }, this.rows) : 1;
+		return { width: width / zoom, height: height / zoom, zoom, fills: isStage };
+	});
+
+	/** Returns true if changes should be animated. Nothing moves while a view appears. */
+	moves(speed: number): boolean {
+		return this.isMounted && this.motion.canAnimate(speed);
+	}
+}
