@@ -1,22 +1,24 @@
 // Lays out the Replicas diagram for each finished step and each story, in both languages. Nothing may overlap or leave the
-// picture, each moment marks what it names, and nothing moves within a story.
+// picture, each moment marks what it names, and only a split moves anything within a story.
 import { afterAll, expect } from 'vitest';
 import { replicasLayout, type ReplicasLayout } from '../../../src/app/cluster/diagrams/replicas/replicas-layout.ts';
 import { sceneOf, type Scene } from '../../../src/app/cluster/diagrams/replicas/scene.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import type { Moment } from '../../../src/core/view/moments/story.ts';
-import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
+import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { layoutProblems, momentProblems, placesIn } from '../../app/cluster/diagrams/replicas-problems.ts';
 import { byTier } from '../../tiers.ts';
 import type { Checker } from './checked-play.ts';
 
-/** The diagram's room at 1366 × 768 beside the small diagrams, the same above an open editor, and on a phone. */
-const SIZES = { stage: [700, 316], editor: [700, 208], phone: [390, 260] } as const;
+/** The diagram's room at 1366 × 768, the same beside the editor, and on a phone. */
+const SIZES = { stage: [974, 316], editor: [574, 316], phone: [390, 260] } as const;
 type Size = keyof typeof SIZES;
 const ALL_SIZES = Object.keys(SIZES) as Size[];
 const shapeOf = (): 'worker' => 'worker';
+const sidesIn = ({ nodeRows }: ReplicasViewModel): string =>
+	nodeRows.flatMap(({ side }) => (side < 0 ? [] : side)).join();
 
 /** Calls `check` for each language and size, and returns the problems that it finds. */
 function inAllForms(
@@ -29,7 +31,7 @@ function inAllForms(
 		const scenes = scenesIn(texts);
 		return sizes.flatMap((size) => {
 			const [width, height] = SIZES[size];
-			const layouts = scenes.map(replicasLayout(scenes, { width, height, texts }));
+			const layouts = scenes.map(replicasLayout(scenes, { width, height, texts, fills: size !== 'phone' }));
 			const problems = [...layouts.flatMap(layoutProblems), ...check(layouts, size)];
 			return [...new Set(problems)].slice(0, 3).map((problem) => `${size}, ${language}: ${problem}`);
 		});
@@ -49,7 +51,8 @@ export function checkReplicasStills(all: readonly Moment[], frames: readonly Clu
 			const places = new Map<string, string>();
 			return layouts.flatMap((layout, i) => [
 				...momentProblems(layout, own[i]!.moment).map((problem) => `"${own[i]!.moment.statement.is}": ${problem}`),
-				...[...placesIn(layout)].flatMap(([key, place]) => {
+				...[...placesIn(layout)].flatMap(([name, place]) => {
+					const key = `${name}, with the sides ${sidesIn(own[i]!.view)}`;
 					const before = places.get(key) ?? place;
 					places.set(key, place);
 					return before === place ? [] : `${key} moves`;

@@ -56,9 +56,9 @@ it('keeps each label inside its box and clear of the others, at every size and i
 		withVolumes(spread(3, { ['x'.repeat(63)]: 4 }))
 	];
 	const sizes = [
-		[1048, 400],
+		[974, 316],
 		[800, 200],
-		[540, 340],
+		[574, 316],
 		[390, 170],
 		[320, 300],
 		[220, 130]
@@ -80,7 +80,8 @@ it('keeps each label inside its box and clear of the others, at every size and i
 
 describe.each(LANGUAGES)('in %s', (language) => {
 	it.each([
-		['six machines and three services, above an open editor', spread(6, { web: 6, api: 4, db: 1 }), 700, 180],
+		['six machines and three services, beside the editor', spread(6, { web: 6, api: 4, db: 1 }), 574, 316],
+		['the same in a low panel', spread(6, { web: 6, api: 4, db: 1 }), 700, 180],
 		['three machines on a phone', spread(3, { web: 6 }), 390, 170]
 	])('fits %s, with their names', (_, view, width, height) => {
 		const layout = layoutOf(view, width, height, language);
@@ -99,7 +100,8 @@ it('has no words for what is usual, and is only as high as its content', () => {
 	const layout = layoutOf(spread(3, { web: 3 }), 880, 600);
 	expect(namesIn(layout)).toEqual(['web.1', 'web.2', 'web.3']);
 	expect(layout.rows.flatMap(({ labels }) => labels)).toEqual([]);
-	expect(layout.height).toBeLessThan(150);
+	// Three rows of 46 px, with their gaps, margins and the line for headings.
+	expect(layout.height).toBeLessThanOrEqual(180);
 });
 
 it('puts new tasks after those that a node already has', () => {

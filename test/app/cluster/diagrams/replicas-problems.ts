@@ -17,7 +17,7 @@ const moved = (labels: readonly Label[], { x, y }: Box): Named[] =>
 
 export const tasksIn = ({ rows, panel }: ReplicasLayout) => [
 	...rows.flatMap(({ tasks }) => tasks),
-	...(panel?.services.flatMap(({ waiting }) => waiting) ?? [])
+	...panel.services.flatMap(({ waiting }) => waiting)
 ];
 
 function problemsWithin(frame: Named, parts: readonly Named[]): string[] {
@@ -28,10 +28,11 @@ function problemsWithin(frame: Named, parts: readonly Named[]): string[] {
 }
 
 export function layoutProblems(layout: ReplicasLayout): string[] {
-	const { rows, panel, wires, width, height } = layout;
+	const { rows, panel, wires, frame, width, height } = layout;
 	const boxes = [
 		...rows.map((row) => ({ ...row, text: row.scene.node.mark.machine })),
-		...(panel ? [{ ...panel, text: 'the panel' }] : [])
+		{ ...panel, text: 'the panel' },
+		...frame.splits.map(({ label }) => label)
 	];
 	const problems = problemsWithin({ x: 0, y: 0, width, height, text: 'the picture' }, boxes);
 	const named = <Own extends Box & { key: string; labels: Label[] }>(item: Own): Named => ({
@@ -39,9 +40,9 @@ export function layoutProblems(layout: ReplicasLayout): string[] {
 		text: item.labels[0]?.text ?? item.key
 	});
 	for (const row of rows) {
-		const { meter, sign, headWidth } = row;
+		const { meter, sign } = row;
 		const relative = [
-			{ x: 0, y: 0, width: headWidth, height: row.height, text: 'the name' },
+			{ x: 0, y: 0, width: frame.head.width, height: row.height, text: 'the name' },
 			...row.labels,
 			...(meter ? [{ ...meter, text: 'the reservations' }] : []),
 			...(sign ? [{ x: sign.x - 5, y: sign.y - 5, width: 10, height: 10, text: 'the sign' }] : [])
@@ -60,21 +61,19 @@ export function layoutProblems(layout: ReplicasLayout): string[] {
 			if (task.node !== row.scene.node.mark.machine)
 				problems.push(`${task.name} is in the row of ${row.scene.node.mark.machine}`);
 	}
-	if (panel) {
-		const icons = panel.managers.map(({ x, y, mark }) => ({
-			x: x - 6,
-			y: y - 6,
-			width: 12,
-			height: 12,
-			text: mark.machine
-		}));
-		const parts = panel.services.flatMap(({ labels, cells, waiting }) => [
-			...labels,
-			...cells.map((cell) => ({ ...cell, width: cell.width - 0.01, text: 'a cell' })),
-			...waiting.map(named)
-		]);
-		problems.push(...problemsWithin({ ...panel, text: 'the panel' }, [...panel.labels, ...icons, ...parts]));
-	}
+	const icons = panel.managers.map(({ x, y, mark }) => ({
+		x: x - 6,
+		y: y - 6,
+		width: 12,
+		height: 12,
+		text: mark.machine
+	}));
+	const parts = panel.services.flatMap(({ labels, cells, waiting }) => [
+		...labels,
+		...cells.map((cell) => ({ ...cell, width: cell.width - 0.01, text: 'a cell' })),
+		...waiting.map(named)
+	]);
+	problems.push(...problemsWithin({ ...panel, text: 'the panel' }, [...panel.labels, ...icons, ...parts]));
 	for (const item of [...tasksIn(layout), ...rows.flatMap(({ volumes }) => volumes)])
 		problems.push(...problemsWithin(named(item), moved(item.labels, item)));
 	return problems;
@@ -131,7 +130,7 @@ export function placesIn(layout: ReplicasLayout): Map<string, string> {
 	const placeOf = ({ x, y, width, height }: Box): string => [x, y, width, height].join();
 	return new Map([
 		...layout.rows.map((row) => [row.key, placeOf(row)] as const),
-		...(layout.panel?.services ?? []).map((service) => [service.band.id, placeOf(service)] as const),
+		...layout.panel.services.map((service) => [service.band.id, placeOf(service)] as const),
 		...tasksIn(layout).map((one) => [`${one.task.name} ${one.key} on ${one.task.node}`, placeOf(one)] as const)
 	]);
 }
