@@ -12,14 +12,7 @@ import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
 import { answersTable, answerTimes } from './bench/answers.ts';
 import { classStartCost } from './bench/class-start.ts';
-import {
-	diagramCosts,
-	peekCost,
-	REPLICAS_SCENES,
-	replicasFrameRates,
-	type DiagramCost,
-	type PeekCost
-} from './bench/diagrams.ts';
+import { diagramCosts, REPLICAS_SCENES, replicasFrameRates, type DiagramCost } from './bench/diagrams.ts';
 import { essayCost, type EssayCost } from './bench/essay.ts';
 import type * as InNode from './bench/in-node.ts';
 import { momentCost, type MomentCost } from './bench/moments.ts';
@@ -43,8 +36,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'past', text: 'only measure looking back and branches, in a busy hour' },
 	{ name: 'drill', text: 'only measure a fire drill' },
 	{ name: 'class', text: 'only measure how soon "swarmlab class" serves its first page' },
-	{ name: 'diagrams', text: 'only measure the diagrams: App and Rollout, busy and at rest, and three at once' },
-	{ name: 'peeks', text: 'only measure the frame rate of three diagrams, compared with one' },
+	{ name: 'diagrams', text: 'only measure the diagrams: App and Rollout, busy and at rest' },
 	{ name: 'replicas', text: 'only measure the frame rate of Replicas during an update, with 3 and 32 machines' },
 	{ name: 'moments', text: 'only measure a step between two moments, compared with an undo' },
 	{ name: 'essay', text: 'only measure the essay, with all of its figures played' },
@@ -138,14 +130,13 @@ async function bench(argv: readonly string[]): Promise<void> {
 		);
 		return;
 	}
-	if (options.has('diagrams') || options.has('peeks')) {
+	if (options.has('diagrams')) {
 		const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
 		try {
-			const diagrams = options.has('diagrams') ? await diagramCosts(browser, site) : [];
-			const peeks = await peekCost(browser, site);
+			const diagrams = await diagramCosts(browser, site);
 			const text = options.has('json')
-				? JSON.stringify({ diagrams, peeks }, undefined, '\t')
-				: figureLines([...diagrams.flatMap(diagramFigures), ...peekFigures(peeks)]);
+				? JSON.stringify({ diagrams }, undefined, '\t')
+				: figureLines(diagrams.flatMap(diagramFigures));
 			process.stdout.write(`${text}\n`);
 		} finally {
 			site.close();
@@ -228,7 +219,6 @@ async function bench(argv: readonly string[]): Promise<void> {
 		const answers = await answerTimes(browser, sites, options.count('loads', 5, 1));
 		const grading = await gradingCost(browser, site, ['first-swarm']);
 		const diagrams = await diagramCosts(browser, site);
-		const peeks = await peekCost(browser, site);
 		const sizes = fileSizes(dist);
 		const asked = new Set(prompt.requested.map((path) => (path === '/' ? 'index.html' : path.slice(1))));
 		const page = sizes.filter((size) => asked.has(size.file)).reduce((sum, { gzip }) => sum + gzip, 0) / 1000;
@@ -289,7 +279,6 @@ async function bench(argv: readonly string[]): Promise<void> {
 			{ what: 'run the Pi lesson once', value: tested.play, unit: 'ms' },
 			{ what: `test the Pi lesson (32 seeds, ${tested.commands} commands)`, value: tested.test, unit: 'ms' },
 			...diagrams.flatMap(diagramFigures),
-			...peekFigures(peeks),
 			...momentFigures(await momentCost(browser, site)),
 			...(await speedFigures(browser, sites, options.count('loads', 5, 1))),
 			...(options.has('quick') ? [] : await longFigures(browser, sites)),
@@ -549,13 +538,6 @@ async function replicasFigures(browser: Browser, folders: readonly string[], tim
 			}
 		];
 	});
-}
-
-function peekFigures({ three, one }: PeekCost): Figure[] {
-	return [
-		{ what: 'Replicas in an update, with Raft and Ingress beside it, frames a second', value: three, unit: '' },
-		{ what: 'compared with Replicas alone', value: three / one, unit: '×', ...atLeast(0.9, three / one) }
-	];
 }
 
 function essayFigures({ first, shift, figures, start, memory, rest }: EssayCost): Figure[] {

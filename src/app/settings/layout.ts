@@ -5,16 +5,15 @@ export type Layout = 'wide' | 'desk' | 'narrow' | 'sheet' | 'phone' | 'landscape
 /** The widths of the resizable panes in pixels. A width is 0 if the layout has no such pane. */
 export interface Sizes {
 	lesson: number;
-	peeks: number;
 }
 
-const SIZES: Readonly<Record<Layout, Sizes>> = {
-	wide: { lesson: 440, peeks: 320 },
-	desk: { lesson: 392, peeks: 272 },
-	narrow: { lesson: 340, peeks: 0 },
-	sheet: { lesson: 0, peeks: 0 },
-	phone: { lesson: 0, peeks: 0 },
-	landscape: { lesson: 0, peeks: 0 }
+const LESSON_WIDTHS: Readonly<Record<Layout, number>> = {
+	wide: 440,
+	desk: 392,
+	narrow: 340,
+	sheet: 0,
+	phone: 0,
+	landscape: 0
 };
 
 /** The lesson pane's width in presentation mode, before scaling. It becomes 520 pixels at 125%. */
@@ -22,17 +21,12 @@ const DECK_LESSON = 416;
 
 /** Returns the default pane widths for a layout and a UI scale factor. */
 export function defaultSizes(layout: Layout, scale: number): Sizes {
-	const { lesson, peeks } = SIZES[layout];
-	return {
-		lesson: scale > 1 && lesson > 0 ? DECK_LESSON * scale : lesson,
-		peeks: peeks * scale
-	};
+	const lesson = LESSON_WIDTHS[layout];
+	return { lesson: scale > 1 && lesson > 0 ? DECK_LESSON * scale : lesson };
 }
 
 export const isSizes = (value: unknown): value is Sizes =>
-	typeof value === 'object' &&
-	value !== null &&
-	['lesson', 'peeks'].every((key) => Number.isFinite((value as Record<string, unknown>)[key]));
+	typeof value === 'object' && value !== null && Number.isFinite((value as Partial<Sizes>).lesson);
 
 /** The heights, in pixels, of one terminal row and of everything else in the terminal pane. */
 const ROW = 18;

@@ -35,6 +35,8 @@ export class DiagramChoice {
 	/** `over` is the step's diagram at the time, because a step's second diagram replaces what was brought before it. */
 	private brought = $state.raw<Request & { over: DiagramName | undefined }>();
 	private chosen = $state.raw<Request>();
+	/** The diagrams in which something has happened since they were last displayed. */
+	unseen = $state.raw<readonly DiagramName[]>([]);
 
 	constructor(private readonly setting: () => DiagramSetting) {}
 
@@ -58,6 +60,7 @@ export class DiagramChoice {
 	/** Starts afresh, for another cluster. Events and steps can replace `saved`, like a choice from an earlier step. */
 	reset(saved?: DiagramName): void {
 		this.brought = undefined;
+		this.unseen = [];
 		this.chosen = saved && { name: saved, scene: undefined };
 	}
 
@@ -67,7 +70,7 @@ export class DiagramChoice {
 		if (namesDiagram) this.chosen = undefined;
 	}
 
-	/** Shows the diagram whose tab or thumbnail the learner has picked. */
+	/** Shows the diagram whose tab the learner has picked. */
 	choose(name: DiagramName): void {
 		const { scene } = this.setting();
 		this.brought = undefined;
@@ -86,5 +89,14 @@ export class DiagramChoice {
 		if (isFixed || subject === this.current) return;
 		if (subject === 'back' || ofStep || isHeld || this.chosen?.scene === scene) this.brought = undefined;
 		else this.bring(subject);
+	}
+
+	/** Notes that something has happened in a diagram, unless it's the displayed one. */
+	markUnseen(name: DiagramName): void {
+		if (name !== this.current && !this.unseen.includes(name)) this.unseen = [...this.unseen, name];
+	}
+
+	markSeen(name: DiagramName): void {
+		if (this.unseen.includes(name)) this.unseen = this.unseen.filter((other) => other !== name);
 	}
 }

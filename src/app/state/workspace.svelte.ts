@@ -4,11 +4,8 @@ import type { Area } from '../work/saving/ui-state.ts';
 import { saveValue, loadValue } from '../storage/storage.ts';
 import type { DiagramChoice } from './diagram-choice.svelte.ts';
 
-/** The optional panels. All but the small diagrams stay closed until a step or the learner opens them. */
-export type OptionalPanel = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
-
-/** Who wants the small diagrams: the current step, the learner, or nobody in particular. */
-export type PeekDemand = 'step' | 'learner' | 'default';
+/** The panels that stay closed until a step or the learner opens them. */
+export type OptionalPanel = 'log' | 'beliefs' | 'images' | 'timeline';
 
 /** The properties of the current step that determine which panels are open. */
 export interface ShownStep {
@@ -18,9 +15,6 @@ export interface ShownStep {
 	/** True if the timeline and image panels must stay closed, because they would reveal an incident's cause. */
 	isCauseHidden?: boolean;
 }
-
-/** The entry among the saved panels which says that the learner has switched the small diagrams off. */
-const NO_PEEKS = 'no peeks';
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 
@@ -60,7 +54,7 @@ export class Workspace {
 		readonly diagram: DiagramChoice
 	) {}
 
-	/** The diagram that is shown at full size. */
+	/** The displayed diagram. */
 	get focus(): DiagramName {
 		return this.ofMoment ?? this.diagram.current;
 	}
@@ -71,14 +65,9 @@ export class Workspace {
 		this.figure = this.ofMoment = undefined;
 	}
 
-	/** Who has asked for the small diagrams, if they're open. */
-	get peekDemand(): PeekDemand {
-		return this.isAsked('peeks') ? 'step' : this.chosen.includes('peeks') ? 'learner' : 'default';
-	}
-
 	isOpen(extra: OptionalPanel): boolean {
 		if (!this.hasExtras || ((extra === 'timeline' || extra === 'images') && this.isCauseHidden)) return false;
-		return this.isAsked(extra) || (extra === 'peeks' ? !this.chosen.includes(NO_PEEKS) : this.chosen.includes(extra));
+		return this.isAsked(extra) || this.chosen.includes(extra);
 	}
 
 	private isAsked(extra: OptionalPanel): boolean {
@@ -92,9 +81,8 @@ export class Workspace {
 
 	/** Opens or closes a panel, and saves the choice. A closed panel reopens when another step requests it. */
 	setOpen(extra: OptionalPanel, on: boolean): void {
-		const off = extra === 'peeks' ? [NO_PEEKS] : [];
-		const others = this.chosen.filter((one) => one !== extra && one !== off[0]);
-		this.chosen = [...others, ...(on ? [extra] : off)];
+		const others = this.chosen.filter((one) => one !== extra);
+		this.chosen = on ? [...others, extra] : others;
 		this.closedIn[extra] = on ? '' : (this.step()?.key ?? '');
 		saveValue('extras', this.chosen);
 	}

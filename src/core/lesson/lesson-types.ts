@@ -143,7 +143,10 @@ export interface Attempt {
 	line: number;
 }
 
-/** UI elements that a step can reveal. `diagram` draws the learner's attention to the diagram. */
+/**
+ * UI elements that a step can reveal. `diagram` draws the learner's attention to the diagram. `peeks` has no effect,
+ * and is accepted because released lessons use it.
+ */
 export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram', 'figure'] as const;
 export type Showable = (typeof SHOWABLE)[number];
 

@@ -38,18 +38,15 @@ it("remembers the learner's choice, and ignores anything else that's stored", ()
 	expect(open().isOpen('log')).toBe(false);
 });
 
-it('shows the thumbnails until the learner turns them off, and after that only if a step requests them', () => {
-	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'default']);
-	saveValue('extras', ['peeks']);
-	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'learner']);
-	open().setOpen('peeks', false);
-	open().setOpen('log', true);
-	expect(open().isOpen('peeks')).toBe(false);
-	step = { key: 'one', show: ['peeks'] };
-	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'step']);
-	step = undefined;
-	open().setOpen('peeks', true);
-	expect(open().isOpen('peeks')).toBe(true);
+it('marks a hidden diagram with news until it has been seen, or the cluster is replaced', () => {
+	const { diagram } = open();
+	for (const name of ['replicas', 'raft', 'raft'] as const) diagram.markUnseen(name);
+	expect(diagram.unseen).toEqual(['raft']);
+	diagram.markSeen('raft');
+	expect(diagram.unseen).toEqual([]);
+	diagram.markUnseen('raft');
+	diagram.reset();
+	expect(diagram.unseen).toEqual([]);
 });
 
 it("shows a diagram without hiding the lesson's text", () => {

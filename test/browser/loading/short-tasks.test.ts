@@ -35,7 +35,7 @@ it.each([
 			const width = Object.getOwnPropertyDescriptor(Element.prototype, 'clientWidth')!;
 			Object.defineProperty(Element.prototype, 'clientWidth', {
 				get(this: Element): unknown {
-					if (this.matches(':is(.focus, .small-picture) *')) {
+					if (this.matches('.focus *')) {
 						if (isLaidOut) counts.laidOut++;
 						else counts.forced.push(this.className);
 					}

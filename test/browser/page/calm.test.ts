@@ -18,13 +18,13 @@ it(
 	{ tags: 'full' },
 	async () => {
 		const page = await site.open('#/lesson/first-swarm');
-		expect(await page.locator('#time, .peeks').count()).toBe(0);
+		expect(await page.locator('#time').count()).toBe(0);
 		const terminal = await page.locator('#terminal').boundingBox();
 		expect(await height(page, '#diagram .place')).toBeGreaterThan(300);
 		expect(await page.locator('header').innerText()).not.toContain('seed');
 
 		await page.evaluate(() => window.swarmlab.run('docker swarm init'));
-		await page.waitForSelector('.peeks [data-role=leader]');
+		await page.waitForSelector('#diagram .machine.leader');
 		await page.focus('#diagram');
 		await page.keyboard.press('Alt+p');
 		await page.locator('.time-tools').getByRole('button', { name: en.time.play }).click();
@@ -56,7 +56,7 @@ it(
 	}
 );
 
-it('opens Raft from its line by keyboard, and leaves it in front after "Show me" only for that step', async () => {
+it('leaves Raft in front after "Show me" only for that step', async () => {
 	const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1366, height: 768 } });
 	const main = (): Promise<string | null> => page.locator('#diagram [aria-selected=true]').getAttribute('data-name');
 	await page.evaluate(() => window.swarmlab.run('docker swarm init'));
@@ -64,27 +64,27 @@ it('opens Raft from its line by keyboard, and leaves it in front after "Show me"
 	expect(await main()).toBe('raft');
 	await page.evaluate(() => window.swarmlab.goto(2));
 	await expect.poll(main).toBe('replicas');
-	await page.getByRole('button', { name: en.diagram.onlyManager('mgr1', true) }).press('Enter');
-	expect(await main()).toBe('raft');
-	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-name'))).toBe('raft');
 });
 
-it('hides the small diagrams during a prediction, and switches to Ingress on a request until the learner picks a diagram', async () => {
+it('gives nothing away during a prediction, switches to Ingress on a request, and only marks its tab once the learner has picked a diagram', async () => {
 	const page = await site.open('#/lesson/first-swarm/lose', { viewport: { width: 1366, height: 768 } });
 	const main = (): Promise<string | null> => page.locator('#diagram [aria-selected=true]').getAttribute('data-name');
 	const request = (): Promise<unknown> => page.evaluate(() => window.swarmlab.run('curl -s wrk1:8080'));
-	await page.locator('.peeks .veil').first().waitFor();
+	const marked = page.getByRole('tab', { name: en.diagram.withNews('Ingress') });
+	await page.locator('#lesson .ask .ghost').waitFor();
+	await page.waitForSelector('#diagram .machine.leader');
 	await request();
-	expect([await main(), await page.locator('.peeks svg').count()]).toEqual(['replicas', 0]);
+	expect([await main(), await marked.count()]).toEqual(['replicas', 0]);
 
 	await page.locator('#lesson .ask .ghost').click();
-	await page.waitForSelector('.peeks [data-role=leader]');
 	await request();
 	await expect.poll(main).toBe('ingress');
-	await page.getByRole('button', { name: en.diagram.focus('Replicas') }).press('Enter');
+	await page.getByRole('tab', { name: 'Replicas' }).click();
+	const place = await page.getByRole('tab', { name: 'Ingress' }).boundingBox();
 	await request();
-	expect(await main()).toBe('replicas');
-	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-name'))).toBe('replicas');
+	expect([await marked.boundingBox(), await main()]).toEqual([place, 'replicas']);
+	await marked.click();
+	await marked.waitFor({ state: 'detached' });
 });
 
 it('on a phone, begins every step and lesson with its text', { tags: 'full' }, async () => {

@@ -106,7 +106,7 @@ describe('both themes', () => {
 								found.push(...(await axe(page)).map((what) => `${name} ${colorScheme}: ${what}`));
 								looks++;
 							}
-							for (const extra of ['log', 'beliefs', 'peeks', 'timeline'] as const) await openExtra(page, extra);
+							for (const extra of ['log', 'beliefs', 'timeline'] as const) await openExtra(page, extra);
 							await fromMore(page, /^\s*mgr2/);
 							found.push(...(await axe(page)).map((what) => `everything open ${colorScheme}: ${what}`));
 							looks++;
@@ -140,9 +140,8 @@ describe('both themes', () => {
 describe('without a mouse', { tags: 'full' }, () => {
 	it('Tab visits the lesson, diagram, explanation, time bar, terminal and separators, without getting trapped', async () => {
 		const page = await site.open(AT);
-		await openExtra(page, 'peeks');
 		await openExtra(page, 'timeline');
-		// Reload so that Tab starts at the top. The panels stay open.
+		// Reload so that Tab starts at the top. The timeline stays open.
 		await page.reload();
 		await waitForPage(page);
 		await page.waitForSelector('#time[data-playing]');
@@ -160,7 +159,6 @@ describe('without a mouse', { tags: 'full' }, () => {
 					['#lesson', 'lesson'],
 					['.diagrams .bar', 'diagram tabs'],
 					['.diagrams .focus', 'diagram'],
-					['.peeks', 'peeks'],
 					['#explanation', 'explanation'],
 					['#time', 'time'],
 					['#terminal', 'terminal tabs']
@@ -180,7 +178,6 @@ describe('without a mouse', { tags: 'full' }, () => {
 			'lesson',
 			'diagram tabs',
 			'diagram',
-			'peeks',
 			'explanation',
 			'time',
 			'terminal tabs',

@@ -24,7 +24,7 @@ export function labelsIn(page: Page): Promise<Labels> {
 		const SLACK = 1;
 		/** The fraction of a line box that's empty above and below the letters. */
 		const LEADING = 0.2;
-		const pictures = [...document.querySelectorAll('#diagram :is(.focus, .small-picture)')];
+		const pictures = [...document.querySelectorAll('#diagram .focus')];
 		const faults = new Set<string>();
 		const labels: { text: string; owner: Element; picture: Element; box: Box }[] = [];
 

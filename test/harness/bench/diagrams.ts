@@ -55,38 +55,6 @@ export async function diagramCosts(browser: Browser, site: StaticSite): Promise<
 	return costs;
 }
 
-/** Frames per second with the two small preview diagrams beside the main one (`three`), and without them (`one`). */
-export interface PeekCost {
-	three: number;
-	one: number;
-}
-
-/**
- * Measures the Replicas diagram's frame rate during a rolling update with traffic. The preview diagrams are switched on,
- * off, off and on, so that a gradual change in load affects both results equally.
- */
-export async function peekCost(browser: Browser, site: StaticSite): Promise<PeekCost> {
-	const page = await sandbox(browser, site, 3, 0);
-	await run(page, 'docker service create --quiet --name web --replicas 9 --publish 80:80 nginx:alpine');
-	await run(page, 'visitors on http://mgr1');
-	const cost: PeekCost = { three: 0, one: 0 };
-	for (const kind of ['three', 'one', 'one', 'three'] as const) {
-		await page.locator('#diagram .more').click();
-		const toggle = page.locator('[data-switch=peeks]');
-		if ((await toggle.getAttribute('aria-checked')) === String(kind === 'three')) await page.keyboard.press('Escape');
-		else await toggle.click();
-		await run(page, 'docker service update --detach --force --update-parallelism 2 --update-delay 1s web');
-		const { frames, changes } = await watch(page);
-		const peeks = await page.locator('.small-picture > *').count();
-		if (changes === 0 || peeks !== (kind === 'three' ? 2 : 0))
-			throw new Error(`measuring ${kind}: ${changes} changes, ${peeks} small diagrams`);
-		cost[kind] += frames / 2;
-		await run(page, 'sleep 120');
-	}
-	await page.context().close();
-	return cost;
-}
-
 export const REPLICAS_SCENES = [
 	{ managers: 1, workers: 2, tasks: 9, batch: 2 },
 	{ managers: 7, workers: 25, tasks: 300, batch: 30 }

@@ -2,7 +2,7 @@ import type { Language } from '../../../core/locale/languages.ts';
 import type { StillOf } from '../../../core/view/moments/story.ts';
 
 /**
- * The size at which a diagram is drawn: 'focus' is full size, 'peek' is a thumbnail, and 'phone' is for narrow screens.
+ * The size at which a diagram is drawn: 'focus' is full size, 'peek' is a strip in Compare, and 'phone' is for narrow screens.
  */
 export type DiagramSize = 'focus' | 'peek' | 'phone';
 

@@ -17,11 +17,8 @@ export interface DiagramProps {
 	/** Virtual seconds per real second. Animations are turned off at a speed of 10 or more. */
 	speed: number;
 	playing: boolean;
-	/**
-	 * How to render the diagram: at full size ('full'), as a wide strip ('low'), as a thumbnail ('peek'), or as tables
-	 * ('text').
-	 */
-	form: 'full' | 'low' | 'peek' | 'text';
+	/** How to render the diagram: at full size ('full'), as a wide strip ('low'), or as tables ('text'). */
+	form: 'full' | 'low' | 'text';
 	/** True if the panel is so narrow that the diagram must use its phone layout. */
 	narrow: boolean;
 	language: Language;

@@ -9,7 +9,7 @@
 	import { diagramComponent } from '../diagrams/diagram.ts';
 
 	const query = new URLSearchParams(location.search);
-	type Form = 'full' | 'peek' | 'phone' | 'text';
+	type Form = 'full' | 'low' | 'phone' | 'text';
 	let language = $state(preferredLanguage([query.get('language') ?? '']));
 	let theme = $state(query.get('theme') ?? 'light');
 	let form = $state<Form>((query.get('form') as Form | null) ?? 'full');
@@ -66,7 +66,7 @@
 	<header>
 		<label
 			>Size <select bind:value={form}
-				>{#each ['full', 'peek', 'phone', 'text'] as name (name)}<option>{name}</option>{/each}</select
+				>{#each ['full', 'low', 'phone', 'text'] as name (name)}<option>{name}</option>{/each}</select
 			></label
 		>
 		<label>Theme <select bind:value={theme}><option>light</option><option>dark</option></select></label>
@@ -91,8 +91,8 @@
 			{#if !only}<h2>{one.name}, {name}: {one.about}</h2>{/if}
 			<div
 				class="pane"
-				style:width="{form === 'peek' ? 244 : form === 'phone' ? 390 : width}px"
-				style:height="{form === 'peek' ? 190 : height}px"
+				style:width="{form === 'phone' ? 390 : width}px"
+				style:height="{form === 'low' ? 190 : height}px"
 				data-case={one.name}
 				data-diagram={name}
 			>

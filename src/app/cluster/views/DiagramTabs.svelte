@@ -1,4 +1,7 @@
-<!-- @component The tabs for choosing a diagram. The arrow keys cycle through them. -->
+<!--
+	@component The tabs for choosing a diagram. The arrow keys cycle through them. A tab has a dot if something has
+	happened behind it.
+-->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
@@ -16,6 +19,8 @@
 		return () => cancelAnimationFrame(frame);
 	});
 
+	$effect(() => workspace.diagram.markSeen(workspace.focus));
+
 	function arrows(event: KeyboardEvent): void {
 		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
 		if (!way || names.length === 0) return;
@@ -27,12 +32,17 @@
 
 <div bind:this={list} class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
 	{#each names as name (name)}
+		{@const text = settings.t.diagramNames[name][settings.touch ? 1 : 0]}
+		{@const hasNews = workspace.diagram.unseen.includes(name)}
 		<button
 			role="tab"
 			data-name={name}
 			aria-selected={name === workspace.focus}
+			aria-label={hasNews ? settings.t.diagram.withNews(text) : undefined}
+			title={hasNews ? settings.t.diagram.withNews(text) : undefined}
 			tabindex={name === workspace.focus ? 0 : -1}
-			onclick={() => workspace.choose(name)}>{settings.t.diagramNames[name][settings.touch ? 1 : 0]}</button
+			onclick={() => workspace.choose(name)}
+			>{text}{#if hasNews}<span class="dot"></span>{/if}</button
 		>
 	{/each}
 </div>
@@ -80,9 +90,22 @@
 		outline-offset: -3px;
 	}
 
+	/* The dot sits in the tab's padding, so that it doesn't shift the tabs. Its border survives forced colours. */
+	.dot {
+		position: absolute;
+		top: calc(50% - 0.625rem);
+		right: 0.3125rem;
+		border: 0.21875rem solid var(--d1);
+		border-radius: 50%;
+	}
+
 	@container (max-width: 26rem) {
 		.tabs button {
 			padding: 0 0.4375rem;
+		}
+
+		.dot {
+			right: 0;
 		}
 	}
 </style>

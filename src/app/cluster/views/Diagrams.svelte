@@ -23,10 +23,8 @@
 	import DiagramBar from './DiagramBar.svelte';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import { panelHeight } from './panel-height.ts';
-	import { peekChoice } from './peek-choice.svelte.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 	import { VIEWPOINTS } from './lazy.ts';
-	import SideDiagrams from './SideDiagrams.svelte';
 	import { highlightsFor } from '../../simulation/session/highlights.ts';
 	import { scrollToMark } from './scroll-to-mark.ts';
 
@@ -34,7 +32,7 @@
 		session: Session;
 		/** Maximum height of the panel in px, including the toolbar. If undefined, the panel fills its parent. */
 		room?: number | undefined;
-		/** True if the drawing grows to fill the panel, and can have small diagrams beside it. It must not change. */
+		/** True if the drawing grows to fill the panel. It must not change. */
 		isStage?: boolean;
 		hasBar?: boolean;
 		/** Annotates the drawing in an incident's debrief. */
@@ -44,8 +42,7 @@
 	}
 
 	let { session, room, isStage = false, hasBar = true, Clues, onmachine }: Props = $props();
-	const app = useApp();
-	const { settings, workspace, lessonNav } = app;
+	const { settings, workspace, lessonNav } = useApp();
 	let hasFaults = $derived(!session.isCauseHidden && isBroken(session.facts.cluster));
 	let isDebrief = $derived(
 		session.phase === 'live' && session.initial?.lesson?.incident !== undefined && !session.isCauseHidden
@@ -74,7 +71,7 @@
 	// input.
 	const stepDrawn = deferredValue(() => lessonNav.step);
 	let before: DiagramName | undefined;
-	/** The name of the main diagram. It's undefined during the first render, which only creates the toolbar. */
+	/** The name of the displayed diagram. It's undefined during the first render, which only creates the toolbar. */
 	let large = $derived((before = stepDrawn.current === lessonNav.step ? workspace.focus : before));
 
 	const place = new Size();
@@ -86,10 +83,6 @@
 	let narrow = $derived(settings.touch || (place.width > 0 && place.width < NARROW));
 	const head = new Size(0, 40);
 	const foot = new Size();
-
-	// svelte-ignore state_referenced_locally
-	const peeks = peekChoice(app, session, () => ({ main: isStage ? large : undefined, drawn }));
-	let thumbnails = $derived(peeks.layout?.thumbnails.length);
 
 	/** Ignore the diagram's height during startup, and while lesson steps are being played automatically. */
 	let isSettled = $derived(session.phase === 'live' && !lessonNav.isSkipping);
@@ -113,7 +106,6 @@
 	let heldFor = '';
 	let held = $state(MIN_DIAGRAM_HEIGHT * settings.scale);
 	const content: ContentHeight = new ContentHeight((height) => {
-		if (content.hasMore) peeks.makeWay();
 		if (room === undefined || !isSettled) return;
 		held = Math.max(MIN_DIAGRAM_HEIGHT * settings.scale, panelHeight(held, height, arrangement !== heldFor));
 		heldFor = arrangement;
@@ -129,7 +121,7 @@
 	let area: HTMLElement;
 	// Redraw the highlights after every change, because the highlighted elements may have moved or been replaced.
 	$effect(() => {
-		void [session.facts.present, large, settings.asText, settings.sizes, thumbnails];
+		void [session.facts.present, large, settings.asText, settings.sizes, place.width];
 		highlightMarks(area, session.selection.highlights);
 		if (!session.selection.highlights) return;
 		// Repeat after two frames, because a newly opened diagram measures itself in the first frame and moves its elements
@@ -190,11 +182,9 @@
 	</div>
 	<div
 		class="area"
-		class:stacked={thumbnails === 0}
 		style:height={pixels(height)}
 		style:--unzoom={1 / settings.scale}
 		bind:this={area}
-		use:peeks.observe
 		use:longPress={onmenu}
 	>
 		<div class="place" bind:this={drawing}>
@@ -240,7 +230,6 @@
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
 			{#if session.selection.still}<MomentStill still={session.selection.still} />{/if}
 		</div>
-		{#if peeks.layout && drawn}<SideDiagrams {session} {drawn} layout={peeks.layout} isVeiled={peeks.isVeiled} />{/if}
 		<!-- Screen readers have the figure in the lesson. -->
 		{#if isStage && workspace.figure && !settings.asText && !session.selection.still}<div
 				class="cover"
@@ -280,10 +269,6 @@
 		position: relative;
 		display: flex;
 		min-height: 0;
-	}
-
-	.stacked {
-		flex-direction: column;
 	}
 
 	.fills,

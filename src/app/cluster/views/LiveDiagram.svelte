@@ -25,13 +25,9 @@
 		if (name === 'raft' || name === 'messages' || name === 'rollout') return { cluster: drawn('all') };
 		return { cluster: drawn(name === 'app' || name === 'ingress' ? 'traffic' : 'changes') };
 	});
-	/** A thumbnail is a still of `drawn`. It follows neither the clock nor the heartbeats, which keeps it cheap. */
-	let isStill = $derived(form === 'peek');
-	/** The speed from which diagrams animate nothing and omit messages. */
-	const STILL_SPEED = 10;
-	let now = $derived(isStill ? source.cluster.now : (session.selection.still?.t ?? session.now));
-	let speed = $derived(isStill ? STILL_SPEED : session.playback.effectiveSpeed);
-	let playing = $derived(isStill || (session.playback.status.playing && !session.playback.status.resting));
+	let now = $derived(session.selection.still?.t ?? session.now);
+	let speed = $derived(session.playback.effectiveSpeed);
+	let playing = $derived(session.playback.status.playing && !session.playback.status.resting);
 	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
 	let beliefs = $derived(workspace.isOpen('beliefs'));

@@ -35,13 +35,8 @@
 			>{t.extras[extra]}</SwitchRow
 		>
 	{/each}
+	<hr />
 {/if}
-{#if settings.sizes.peeks > 0}
-	<SwitchRow name="peeks" isOn={workspace.isOpen('peeks')} onchange={(on) => workspace.setOpen('peeks', on)}
-		>{t.extras.peeks}</SwitchRow
-	>
-{/if}
-{#if names.includes('raft') || settings.sizes.peeks > 0}<hr />{/if}
 <button class="row" role="menuitem" disabled={session.machines.length < 2 || settings.asText} onclick={oncut}
 	><Icon name="cut" />{settings.t.fault.cutTool}</button
 >

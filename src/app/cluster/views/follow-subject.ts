@@ -1,9 +1,10 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
-import { subjectOf } from './subject.ts';
+import { subjectOf, type SubjectSituation } from './subject.ts';
+import { diagramsWithNews } from './tab-news.ts';
 
 /**
- * Tells `DiagramChoice` which diagram `events` belong in. Does nothing unless they're happening now, in the learner's own
+ * Tells `DiagramChoice` which diagrams `events` belong in. Does nothing unless they're happening now, in the learner's own
  * cluster, and give nothing away.
  */
 export function followSubject({ session, workspace, lessonNav }: AppState, events: readonly SeenEvent[]): void {
@@ -11,10 +12,12 @@ export function followSubject({ session, workspace, lessonNav }: AppState, event
 	const { pastView, isCopy, present } = session.facts;
 	if (pastView || isCopy || session.initial?.lesson?.incident || !lessonNav.isSimulated) return;
 	if (workspace.step() && (lessonNav.isSkipping || lessonNav.guide.isAsked)) return;
-	const subject = subjectOf(events, {
+	const situation: SubjectSituation = {
 		main: workspace.focus,
 		managers: present.cluster.managers().length,
 		leaderTerms: present.timeline.leaderTerms.map(({ term }) => term)
-	});
+	};
+	const subject = subjectOf(events, situation);
 	if (subject) workspace.diagram.follow(subject);
+	for (const name of diagramsWithNews(events, situation)) workspace.diagram.markUnseen(name);
 }

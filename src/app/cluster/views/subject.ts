@@ -2,9 +2,8 @@ import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import { isRoutine } from '../../../core/trace-events.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 
-/** Returns true for the three diagrams that are shown together, and can take each other's place. */
-export const isCoreDiagram = (name: DiagramName): boolean =>
-	name === 'replicas' || name === 'raft' || name === 'ingress';
+/** Returns true for the three diagrams that always have a tab, and can take each other's place. */
+const isCoreDiagram = (name: DiagramName): boolean => name === 'replicas' || name === 'raft' || name === 'ingress';
 
 export interface SubjectSituation {
 	main: DiagramName;
@@ -15,7 +14,7 @@ export interface SubjectSituation {
 
 /**
  * Returns the diagram that a batch of events calls for, or 'back' if the displaced diagram should return. Diagrams such
- * as App or Rollout are never displaced, because they'd vanish instead of moving to the side.
+ * as App or Rollout are never displaced, because their tabs would vanish with them.
  */
 export function subjectOf(
 	events: readonly SeenEvent[],
@@ -33,7 +32,7 @@ export function subjectOf(
 }
 
 /** Returns true for a request that the learner sent through the routing mesh. */
-const isMeshRequest = (event: SeenEvent): boolean =>
+export const isMeshRequest = (event: SeenEvent): boolean =>
 	event.type === 'journey' &&
 	(event.by === 'command' || event.by === 'browser') &&
 	!isRoutine(event) &&
@@ -43,7 +42,7 @@ const isMeshRequest = (event: SeenEvent): boolean =>
  * Returns true if an election begins or is won. Only the first campaign after a leader's term counts, because a manager
  * without a quorum campaigns for ever.
  */
-function isElection(event: SeenEvent, { managers, leaderTerms }: SubjectSituation): boolean {
+export function isElection(event: SeenEvent, { managers, leaderTerms }: SubjectSituation): boolean {
 	if (event.type !== 'raft.role' || managers < 2) return false;
 	if (event.role === 'leader') return leaderTerms.some((term) => term < event.term);
 	return event.role === 'candidate' && leaderTerms.at(-1) === event.term - 1;

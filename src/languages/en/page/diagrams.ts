@@ -20,20 +20,12 @@ export const diagrams = {
 		more: 'More',
 		moreTitle: 'More diagrams and tools',
 		extras: {
-			peeks: 'Small diagrams at the side',
 			log: "Raft's log",
 			beliefs: 'What each manager knows',
 			images: 'Images on each node'
 		},
-		focus: (name: string): string => `Switch to ${name}`,
-		/** Replaces a small diagram while it could give away the answer to a prediction. */
-		veiled: 'Appears after your prediction',
-		/** The line that stands for the small Raft diagram. */
-		onlyManager: (name: string, leads: boolean): string =>
-			`${name} is the only manager, ${leads ? "so it's the leader" : "and there's no leader right now"}`,
-		onlyManagerShort: (name: string, leads: boolean): string => (leads ? `${name} is the leader` : 'No leader'),
-		term: (n: number): string => `term ${n}`,
-		request: (n: number): string => `request ${n}`
+		/** The name of a tab behind which something has happened. */
+		withNews: (name: string): string => `${name}, new activity`
 	},
 	explanation: {
 		chainTitle: 'How it happened',

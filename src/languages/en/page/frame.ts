@@ -38,7 +38,6 @@ export const frame = {
 		explanation: 'Explanation',
 		lessonWidth: 'Lesson width',
 		terminalHeight: 'Terminal height',
-		peekWidth: 'Width of the small diagrams',
 		split: 'Split terminal',
 		splitFull: 'You can show up to three terminals side by side, one for each machine.',
 		closeColumn: (machine: string): string => `Close the ${machine} terminal`,

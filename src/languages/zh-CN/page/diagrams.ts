@@ -17,13 +17,8 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'explanation
 		asText: '文字版',
 		more: '更多',
 		moreTitle: '更多图示和工具',
-		extras: { peeks: '侧边小图', log: 'Raft 日志', beliefs: '各管理节点的视角', images: '各节点上的镜像' },
-		focus: (name) => `切换到：${name}`,
-		veiled: '做出预测后显示',
-		onlyManager: (name, leads) => `只有 ${name} 一个管理节点，${leads ? '它就是领导者' : '目前没有领导者'}`,
-		onlyManagerShort: (name, leads) => (leads ? `${name} 是领导者` : '没有领导者'),
-		term: (n) => `任期 ${n}`,
-		request: (n) => `请求 ${n}`
+		extras: { log: 'Raft 日志', beliefs: '各管理节点的视角', images: '各节点上的镜像' },
+		withNews: (name) => `${name}，有新动态`
 	},
 	explanation: {
 		chainTitle: '来龙去脉',

@@ -40,7 +40,6 @@ export const frame: Pick<
 		explanation: '说明',
 		lessonWidth: '课程栏宽度',
 		terminalHeight: '终端高度',
-		peekWidth: '小图宽度',
 		split: '拆分终端',
 		splitFull: '最多可以并排显示三个终端，每台机器一个。',
 		closeColumn: (machine) => `关闭 ${machine} 的终端`,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { enlarger } from '../../../../src/app/cluster/diagrams/frame/enlarge.ts';
-import { peeksFor, sideLayout, type PeekSituation } from '../../../../src/app/cluster/views/peeks.ts';
-import { subjectOf } from '../../../../src/app/cluster/views/subject.ts';
+import { subjectOf, type SubjectSituation } from '../../../../src/app/cluster/views/subject.ts';
+import { diagramsWithNews } from '../../../../src/app/cluster/views/tab-news.ts';
 import { timelineAt } from '../../../../src/app/simulation/session/timeline.ts';
-import { diagramsOf, type DiagramName } from '../../../../src/core/lesson/lesson-types.ts';
+import type { DiagramName } from '../../../../src/core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../../../src/core/view/cluster.ts';
 import { Story } from '../../../core/view/story.ts';
 
@@ -18,10 +18,13 @@ function eventsOf(story: Story, line: string, seconds = 30): SeenEvent[] {
 	return events;
 }
 
-function subject({ world }: Story, events: readonly SeenEvent[], main: DiagramName = 'replicas'): string | undefined {
+function situationOf({ world }: Story, main: DiagramName = 'replicas'): SubjectSituation {
 	const leaderTerms = timelineAt(world.sim.trace.retained, Infinity).leaderTerms.map(({ term }) => term);
-	return subjectOf(events, { main, managers: world.view.managers().length, leaderTerms });
+	return { main, managers: world.view.managers().length, leaderTerms };
 }
+
+const subject = (story: Story, events: readonly SeenEvent[], main?: DiagramName): string | undefined =>
+	subjectOf(events, situationOf(story, main));
 
 describe('the diagram that an event selects', () => {
 	it('is Ingress for a request through the mesh, and for no other', () => {
@@ -55,37 +58,16 @@ describe('the diagram that an event selects', () => {
 	});
 });
 
-describe('the small diagrams', () => {
-	const usual: PeekSituation = {
-		main: 'replicas',
-		diagrams: diagramsOf(undefined),
-		demand: 'default',
-		isCrowded: false,
-		isIncident: false
-	};
-
-	it('appear as soon as they have content, and are hidden where they would be in the way', () => {
-		const story = Story.swarm(1, 0, false);
-		const peeks = (changes: Partial<PeekSituation> = {}): string =>
-			peeksFor(story.world.view, { ...usual, ...changes }).join();
-		expect([peeks(), peeks({ main: 'raft' }), peeks({ demand: 'step' })]).toEqual(['', '', 'raft,ingress']);
-		story.do('docker swarm init');
-		expect([peeks(), peeks({ main: 'raft' })]).toEqual(['raft', 'replicas']);
-		story.do(PUBLISH);
-		expect([peeks(), peeks({ main: 'ingress' })]).toEqual(['raft,ingress', 'replicas,raft']);
-		expect([peeks({ isCrowded: true }), peeks({ isIncident: true }), peeks({ main: 'app' })]).toEqual(['', '', '']);
-		expect(peeks({ main: 'app', demand: 'learner' })).toBe('replicas,raft');
-		expect(peeks({ isCrowded: true, demand: 'step' })).toBe('raft,ingress');
-		expect(peeks({ main: 'classic', diagrams: diagramsOf({ classic: {} }), demand: 'learner' })).toBe(
-			'schedule,discovery'
-		);
-	});
-
-	it('have a line instead of a thumbnail for Raft while there is one manager', () => {
-		expect(sideLayout(['raft', 'ingress'], 1)).toEqual({ thumbnails: ['ingress'], hasRaftLine: true });
-		expect(sideLayout(['raft', 'ingress'], 3)).toEqual({ thumbnails: ['raft', 'ingress'], hasRaftLine: false });
-		expect(sideLayout(['replicas'], 1)).toEqual({ thumbnails: ['replicas'], hasRaftLine: false });
-	});
+it('finds news for Replicas in tasks, for Ingress in requests and outages, and for Raft in elections', () => {
+	const story = Story.swarm(3, 0);
+	const news = (line: string, seconds?: number): DiagramName[] =>
+		diagramsWithNews(eventsOf(story, line, seconds), situationOf(story));
+	expect(news(PUBLISH)).toEqual(['replicas']);
+	expect(news('docker service ls')).toEqual([]);
+	expect(news('curl -s mgr2', 2)).toEqual(['ingress']);
+	expect(news('visitors on http://mgr2', 5)).toEqual([]);
+	expect(news('docker service scale -d web=0', 20).sort()).toEqual(['ingress', 'replicas']);
+	expect(news('fault power off leader', 40)).toContain('raft');
 });
 
 it('enlarges a drawing as far as it fits, and only lets it grow again with room to spare', () => {

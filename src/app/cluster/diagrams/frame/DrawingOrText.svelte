@@ -19,5 +19,5 @@
 	{@const text = TEXT_VIEW.current}
 	{#if text}<text.default content={textAlternative()} onfocus={onpick} />{/if}
 {:else}
-	{@render drawn(form === 'peek' || form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}
+	{@render drawn(form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}
 {/if}

@@ -19,7 +19,7 @@
 	};
 	let filter = $derived(chosen ?? (form === 'text' ? WITHOUT_HEARTBEATS : ALL_MESSAGES));
 	let view = $derived(messagesView(source.cluster, shapesOf(machines), filter));
-	let isSmall = $derived(form === 'peek' || form === 'low');
+	let isSmall = $derived(form === 'low');
 </script>
 
 {#if isSmall}
