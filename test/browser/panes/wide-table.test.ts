@@ -59,9 +59,14 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	await page.mouse.wheel(100, 0);
 	await expect.poll(() => scrolled(page)).toBe(100);
 
-	// With the editor open, the status columns must still be in view. The prompt must stay in view when the window's height changes.
+	// The editor only takes width from the diagram. The prompt must stay in view when the window's height changes.
+	const [terminal, diagram] = await Promise.all(
+		['#terminal .place', '#diagram'].map((pane) => page.locator(pane).boundingBox())
+	);
 	await page.locator('[data-files]').click();
 	await page.locator('#editor:focus-within').waitFor();
+	expect(await page.locator('#terminal .place').boundingBox()).toEqual(terminal);
+	expect(await page.locator('#diagram').boundingBox()).toMatchObject({ y: diagram!.y, height: diagram!.height });
 	await enterTerminal(page, 'mgr1');
 	await typeLine(page, 'seq 30; docker node ls');
 	await expect.poll(() => isInView(page, 'MANAGER STATUS')).toBe(true);

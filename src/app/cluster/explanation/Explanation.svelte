@@ -11,6 +11,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { ageOf } from './age.ts';
 	import { explainerFor } from './event-explainer.ts';
 	import { WHY } from './lazy.ts';
 	import { momentsOf } from './moments.svelte.ts';
@@ -28,6 +29,8 @@
 		isNarrow?: boolean;
 		/** Called to save the story that's being stepped through as a picture. */
 		onsave: () => void;
+		/** The button that skips a wait. With it, each button that comes and goes has a fixed place. */
+		skip?: Snippet;
 		/** Extra buttons to show at the end of the line. */
 		children?: Snippet;
 	}
@@ -39,6 +42,7 @@
 		canRewind = true,
 		isNarrow = false,
 		onsave,
+		skip,
 		children
 	}: Props = $props();
 	const settings = useSettings();
@@ -85,6 +89,12 @@
 		return { parts, time: headline.is === 'event' ? headline.event.t : event.t };
 	});
 
+	/** How long ago a pinned event happened. Its sentence is in the present tense, and would pass for news. */
+	let age = $derived.by(() => {
+		const { pinned } = session.selection;
+		return pinned && !still && !hasTime ? ageOf(second * 1000 - pinned.t, settings.language) : undefined;
+	});
+
 	let line: HTMLElement;
 	/** True if the learner has opened the moments with the button, which is then replaced. */
 	let takesFocus = $state(false);
@@ -97,6 +107,7 @@
 <section
 	class="explanation"
 	class:phone={isNarrow || settings.layout === 'phone'}
+	class:slotted={skip}
 	class:stepping={still}
 	class:single={still && !hasSteps}
 	id="explanation"
@@ -107,7 +118,7 @@
 	{#if still && hasSteps}<MomentSteps {moments} {still} bind:takesFocus />{/if}
 	<div class="told">
 		{#if said}
-			<Sentence main={said.parts[0]} rest={said.parts[1]} time={hasTime ? said.time : undefined} />
+			<Sentence main={said.parts[0]} rest={said.parts[1]} time={hasTime ? said.time : undefined} {age} />
 			{#if !still && session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}
@@ -136,11 +147,14 @@
 		<button class="button small back" onclick={() => void moments.close()}>{settings.t.timeMachine.toNow}</button>
 	{:else}
 		{#if why && whyTexts}<why.Why {session} {problems} t={whyTexts} {canRewind} onleave={() => line.focus()} />{/if}
-		{#if isOffered}
-			<button class="button small offer" aria-label={texts.moments.openLong} onclick={open}
-				><Icon name="step-forward" size={14} /><span>{texts.moments.open}</span></button
-			>
-		{/if}
+		{#if skip}<div class="slot">{@render skip()}</div>{/if}
+		<div class="slot">
+			{#if isOffered}
+				<button class="button small offer" aria-label={texts.moments.openLong} onclick={open}
+					><Icon name="step-forward" size={14} /><span>{texts.moments.open}</span></button
+				>
+			{/if}
+		</div>
 		{@render children?.()}
 	{/if}
 </section>
@@ -198,6 +212,33 @@
 		flex: none;
 		gap: 0.3125rem;
 		white-space: nowrap;
+	}
+
+	.slot {
+		display: contents;
+	}
+
+	/* An empty slot keeps its width if there's a button before it, which would otherwise move under the pointer. */
+	@container (min-width: 40rem) {
+		.slotted > .slot:has(:global(button)),
+		.slotted > .slot:has(:global(button)) + .slot {
+			display: grid;
+			flex: none;
+			min-width: 7.75rem;
+		}
+
+		.slotted > .slot > :global(.button) {
+			justify-content: center;
+		}
+	}
+
+	/* Only a wide line can spare two empty slots after "Why?". */
+	@container (min-width: 50rem) {
+		.slotted > :global(.frame) ~ .slot {
+			display: grid;
+			flex: none;
+			min-width: 7.75rem;
+		}
 	}
 
 	/* On a phone, the buttons are two short lines of text, to leave the sentence its room. */

@@ -10,10 +10,12 @@
 		rest: string;
 		/** The virtual time to show before the sentence, if any. */
 		time: number | undefined;
+		/** How long ago it happened, in words, if that's worth saying. */
+		age?: string | undefined;
 	}
 
-	let { main, rest, time }: Props = $props();
-	let wording = $derived(main + rest);
+	let { main, rest, time, age }: Props = $props();
+	let wording = $derived([age, main, rest].join());
 	let room = $state.raw<DOMRectReadOnly>();
 	let text: HTMLElement;
 
@@ -44,6 +46,7 @@
 <div class="sentence" bind:contentRect={room}>
 	<p bind:this={text}>
 		{#if time !== undefined}<time>{formatClock(time)}</time>{/if}
+		{#if age}<span class="age">{age}</span>{/if}
 		<strong>{@render whole(shortened(main, form.words))}</strong>{#if rest && form.hasRest}<span class="rest"
 				>{@render whole(shortened(rest, form.words + 3))}</span
 			>{/if}
@@ -70,6 +73,15 @@
 		margin-right: 0.375rem;
 		color: var(--ink-2);
 		font: 400 0.75rem/1 var(--mono);
+	}
+
+	.age {
+		margin-right: 0.25rem;
+		padding: 0 0.3125rem;
+		border-radius: 3px;
+		background: var(--sunk);
+		color: var(--ink-2);
+		white-space: nowrap;
 	}
 
 	strong {

@@ -13,7 +13,13 @@
 	import { keepTypingFocus } from './keep-typing-focus.ts';
 	import { watchPause } from './pause.svelte.ts';
 
-	let { session }: { session: Session } = $props();
+	interface Props {
+		session: Session;
+		/** False if the parent places the button that skips a wait. */
+		hasSkip?: boolean;
+	}
+
+	let { session, hasSkip = true }: Props = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.time);
 	let isOpen = $derived(workspace.isOpen('timeline'));
@@ -26,7 +32,7 @@
 
 <div class="time-tools" data-playing={playing}>
 	{#if isOpen}
-		<SkipWait {session} />
+		{#if hasSkip}<SkipWait {session} />{/if}
 	{:else if isPast}
 		<time class="past">{formatClock(session.now)}</time>
 		<BackToPresent {session} />
@@ -51,7 +57,7 @@
 					onclick={() => session.playback.setSpeed(1)}>{speed}×<Icon name="cross" size={12} /></button
 				>
 			{/if}
-			<SkipWait {session} />
+			{#if hasSkip}<SkipWait {session} />{/if}
 		{/if}
 		<UndoButtons {session} {idle} isInLine />
 	{/if}

@@ -6,4 +6,5 @@ export { default as SkipWait } from '../time/SkipWait.svelte';
 export { default as TimeButton } from '../time/TimeButton.svelte';
 export { default as TimeTools } from '../time/TimeTools.svelte';
 export { default as Diagrams } from './Diagrams.svelte';
+export { default as StageLine } from './StageLine.svelte';
 export { followSubject } from './follow-subject.ts';

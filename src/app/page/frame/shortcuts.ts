@@ -121,7 +121,7 @@ export function shortcuts(
 			case 'Z':
 				app.workspace.enlarged = app.workspace.enlarged
 					? undefined
-					: target?.closest?.('#terminal')
+					: target?.closest?.('#terminal, #editor')
 						? 'terminal'
 						: 'diagram';
 				return true;

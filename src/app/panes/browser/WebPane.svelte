@@ -241,7 +241,6 @@
 		flex: 1;
 		grid-template-rows: minmax(0, 1fr);
 		min-height: 0;
-		padding: 0.5rem;
 		background: var(--sunk);
 	}
 
@@ -249,7 +248,7 @@
 		width: 100%;
 		height: 100%;
 		min-height: 0;
-		border: 1px solid var(--line-2);
+		border: 0;
 		background: #fff;
 	}
 
@@ -257,6 +256,7 @@
 		align-self: center;
 		justify-self: center;
 		max-width: 30rem;
+		margin: 0.5rem;
 		color: var(--ink-2);
 		font-size: 0.875rem;
 		text-align: center;

@@ -4,12 +4,20 @@ import { escapeText } from '../../../core/formats/html.ts';
 /** Blocks the simulated page's scripts, even in browsers where the iframe needs `allow-scripts`. */
 const POLICY = `<meta http-equiv="Content-Security-Policy" content="script-src 'none'; frame-src 'none'">`;
 
+/** Tightens a page with a form in a low frame, and puts its fields side by side, so that the form needs no scrolling. */
+const LOW_FORMS =
+	'@media(max-height:400px){body:has(form){margin-block:8px!important;padding-top:0!important;font-size:14px!important}' +
+	'body:has(form) h1{margin:4px 0;font-size:18px}body:has(form) :is(p,label){margin:4px 0}' +
+	'@media(min-width:560px){body:has(form label){max-width:46em}' +
+	'form:has(label){display:grid;grid-template-columns:repeat(3,1fr);gap:0 24px;align-items:end}' +
+	'form:has(label)>[type=submit]{margin:4px 0;font:inherit}}}';
+
 /**
  * Returns the iframe's `srcdoc` for a response: HTML unchanged, and other types as plain text. The iframe inherits the
  * app's Content Security Policy, so it can't load external resources.
  */
 export function frameSource(contentType: string, body: string): string {
-	const style = `${POLICY}<style>:root{color-scheme:light}body{margin:12px;font:14px/1.5 system-ui,sans-serif}pre{margin:0}</style>`;
+	const style = `${POLICY}<style>:root{color-scheme:light}body{margin:12px;font:14px/1.5 system-ui,sans-serif}pre{margin:0}${LOW_FORMS}</style>`;
 	if (/^text\/html\b/i.test(contentType) || /^\s*<(!doctype|html)/i.test(body)) return `${style}${body}`;
 	return `${style}<pre>${escapeText(body)}</pre>`;
 }

@@ -1,5 +1,5 @@
 <!--
-	@component Shows the editor to the left of the terminals, with a draggable separator. `room` is their combined width
+	@component Shows the editor to the left of the diagram or the terminals, with a draggable separator. `room` is their combined width
 	in pixels.
 -->
 <script lang="ts">
@@ -11,8 +11,8 @@
 
 	let { session, room }: { session: Session; room: number } = $props();
 	const settings = useSettings();
-	const DEFAULT_SHARE = 0.44;
-	/** Minimum width of the editor and of the terminals, in pixels. */
+	const DEFAULT_SHARE = 0.41;
+	/** Minimum width of the editor and of its neighbour, in pixels. */
 	const MIN_WIDTH = 280;
 	const isShare = (value: unknown): value is number => typeof value === 'number' && value > 0 && value < 1;
 

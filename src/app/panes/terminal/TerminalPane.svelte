@@ -29,9 +29,18 @@
 		panes?: readonly PaneName[];
 		/** True if files can be edited and imported. */
 		hasFiles?: boolean;
+		/** True if the parent shows the editor. Its tab is still in this pane. */
+		isEditorOutside?: boolean;
 	}
 
-	let { session, isEmbedded = false, offered = [], panes = PANE_NAMES, hasFiles = true }: Props = $props();
+	let {
+		session,
+		isEmbedded = false,
+		offered = [],
+		panes = PANE_NAMES,
+		hasFiles = true,
+		isEditorOutside = false
+	}: Props = $props();
 	const app = useApp();
 	const { settings, lessonNav, router } = app;
 	let t = $derived(settings.t);
@@ -63,12 +72,13 @@
 	let editor = $derived.by((): 'closed' | 'beside' | 'instead' | undefined => {
 		if (!hasFiles) return undefined;
 		if (!session.files.isOpen || !box) return 'closed';
-		if (!touch && fitsEditor(box.width / settings.scale)) return 'beside';
+		if (isEditorOutside || (!touch && fitsEditor(box.width / settings.scale))) return 'beside';
 		return terminals.isBehindEditor ? 'instead' : 'closed';
 	});
+	let sharesWidth = $derived(editor === 'beside' && !isEditorOutside);
 	/** The machines whose terminals are visible. If space is short, only the active terminal is shown. */
 	let columns = $derived(
-		touch || settings.layout === 'sheet' || editor === 'beside'
+		touch || settings.layout === 'sheet' || sharesWidth
 			? terminals.columns.machines.filter((name) => name === terminals.shown)
 			: terminals.columns.machines
 	);
@@ -96,8 +106,8 @@
 </script>
 
 <section class="pane" class:touch id="terminal" bind:this={pane} bind:contentRect={box} aria-label={t.pane.terminal}>
-	{#if editor === 'beside'}<EditorBeside {session} room={box!.width} />{/if}
-	<div class="side" class:half={editor === 'beside'}>
+	{#if sharesWidth}<EditorBeside {session} room={box!.width} />{/if}
+	<div class="side" class:half={sharesWidth}>
 		<div class="bar">
 			<TerminalTabs {session} {offered} {columns} {panes} {editor} />
 			{#if !isEmbedded}<TerminalMenu {session} takesFiles={hasFiles} />{/if}

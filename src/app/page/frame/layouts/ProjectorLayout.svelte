@@ -22,7 +22,7 @@
 	{/if}
 	{#if views}
 		<div class="lines">
-			<views.Explanation {session} hasTime={hasTimeline}><views.TimeTools {session} /></views.Explanation>
+			<views.StageLine {session} />
 			{#if hasTimeline}<views.Controls {session} compact hasSkip={false} />{/if}
 		</div>
 	{/if}

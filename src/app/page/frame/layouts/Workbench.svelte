@@ -1,13 +1,15 @@
 <!--
 	@component Stacks the diagram, the explanation line, the time bar and the terminal. The terminal has a fixed
-	height, and the diagram takes the rest.
+	height, and the diagram takes the rest. On a desktop, the editor stands beside the diagram.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import { deferredFlag } from '../../../ui/dom/next-task.svelte.ts';
-	import { defaultTerminalHeight, MIN_DIAGRAM_HEIGHT } from '../../../settings/layout.ts';
+	import { defaultTerminalHeight, isDesktop, MIN_DIAGRAM_HEIGHT } from '../../../settings/layout.ts';
 	import { INCIDENT } from '../../../course/lesson/lazy.ts';
 	import { useApp } from '../../../state/app-state.svelte.ts';
+	import EditorBeside from '../../../panes/terminal/EditorBeside.svelte';
+	import { fitsEditor } from '../../../panes/terminal/fits-editor.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Separator from '../../../ui/widgets/Separator.svelte';
 	import DiagramPlaceholder from './DiagramPlaceholder.svelte';
@@ -34,34 +36,42 @@
 	/** The height available to the diagram and the terminal together, in pixels. */
 	let shared = $derived(height - (linesBox ? linesBox.height + 1 : LINE * settings.scale));
 	let highest = $derived(shared - (BAR + MIN_DIAGRAM_HEIGHT) * settings.scale);
-	/** The height, in pixels, that the editor takes from the diagram. */
+	/** True if the editor's place is beside the diagram. Otherwise, it's in the terminal pane. */
+	let placesEditor = $derived(!real && isDesktop(settings.layout) && (!box || fitsEditor(box.width / settings.scale)));
+	/** The height, in pixels, that the editor takes from the diagram if it's in the terminal pane. */
 	const EDITOR = 108;
 	/** The terminal pane's height in pixels. Only the learner changes it, by dragging or by what they open. */
 	let terminalHeight = $derived.by(() => {
 		const usual = defaultTerminalHeight(height, settings.scale);
 		// An incident's debrief lists its clues below the diagram, and doesn't need the terminal.
 		const isDebrief = session.initial?.lesson?.incident && !session.isCauseHidden;
-		const automatic = session.files.isOpen ? usual + EDITOR * settings.scale : isDebrief ? usual / 2 : usual;
+		const holdsEditor = session.files.isOpen && !placesEditor;
+		const automatic = holdsEditor ? usual + EDITOR * settings.scale : isDebrief ? usual / 2 : usual;
 		return Math.min(settings.terminalHeight ?? automatic, highest);
 	});
 </script>
 
-<div class="bench" bind:contentRect={box}>
+<div class="bench" class:terminal-only={workspace.enlarged === 'terminal'} bind:contentRect={box}>
+	{#if placesEditor && box && session.files.isOpen && workspace.enlarged !== 'diagram'}
+		<div class="editor"><EditorBeside {session} room={box.width} /></div>
+	{/if}
 	{#if workspace.enlarged !== 'terminal'}
-		{#if real}
-			{@render real.diagram()}
-		{:else if views}
-			<views.Diagrams {session} Clues={INCIDENT.loaded?.Clues} isStage />
-		{:else}
-			<DiagramPlaceholder />
-		{/if}
+		<div class="stage">
+			{#if real}
+				{@render real.diagram()}
+			{:else if views}
+				<views.Diagrams {session} Clues={INCIDENT.loaded?.Clues} isStage />
+			{:else}
+				<DiagramPlaceholder />
+			{/if}
+		</div>
 	{/if}
 	<div class="lines" bind:contentRect={linesBox}>
 		<div class="ruled">
 			{#if real}
 				{@render real.explanation()}
 			{:else if views}
-				<views.Explanation {session} hasTime={hasTimeline}><views.TimeTools {session} /></views.Explanation>
+				<views.StageLine {session} />
 			{:else}
 				<div class="awaited"></div>
 			{/if}
@@ -77,37 +87,74 @@
 		{/if}
 	</div>
 	{#if workspace.enlarged !== 'diagram'}
-		{#if workspace.enlarged === 'terminal'}
-			<div class="ruled"></div>
-		{:else}
-			<Separator
-				orientation="horizontal"
-				value={terminalHeight}
-				min={120 * settings.scale}
-				max={highest}
-				after
-				label={settings.t.pane.terminalHeight}
-				onchange={(pixels) => settings.setTerminalHeight(pixels)}
-				onreset={() => settings.setTerminalHeight(undefined)}
-			/>
-		{/if}
-		<div class="terminal" style:--flex={workspace.enlarged ? undefined : `0 0 ${terminalHeight}px`}>
-			{#if real}{@render real.terminal()}{:else}<TerminalPane {session} />{/if}
+		<div class="divider" class:ruled={workspace.enlarged}>
+			{#if !workspace.enlarged}
+				<Separator
+					orientation="horizontal"
+					value={terminalHeight}
+					min={120 * settings.scale}
+					max={highest}
+					after
+					label={settings.t.pane.terminalHeight}
+					onchange={(pixels) => settings.setTerminalHeight(pixels)}
+					onreset={() => settings.setTerminalHeight(undefined)}
+				/>
+			{/if}
+		</div>
+		<div class="terminal" style:--height={workspace.enlarged ? undefined : `${terminalHeight}px`}>
+			{#if real}{@render real.terminal()}{:else}<TerminalPane {session} isEditorOutside={placesEditor} />{/if}
 		</div>
 	{/if}
 </div>
 
 <style>
 	.bench {
-		display: flex;
+		display: grid;
 		flex: 1;
-		flex-direction: column;
+		grid-template:
+			'editor stage' minmax(0, 1fr)
+			'lines lines' auto
+			'divider divider' auto
+			'terminal terminal' auto
+			/ auto minmax(0, 1fr);
 		min-width: 0;
 		min-height: 0;
 	}
 
+	/* Without the diagram, the editor moves beside the terminal. A tablet's on-screen keyboard displaces the diagram, too. */
+	.terminal-only,
+	:global([data-keyboard]) .bench:has(> .terminal) {
+		grid-template:
+			'lines lines' auto
+			'divider divider' auto
+			'editor terminal' minmax(0, 1fr)
+			/ auto minmax(0, 1fr);
+	}
+
+	.editor {
+		--tab-height: 2.5rem;
+		display: flex;
+		grid-area: editor;
+		min-height: 0;
+	}
+
+	.terminal-only .editor {
+		--tab-height: 2.125rem;
+	}
+
+	.stage {
+		display: flex;
+		flex-direction: column;
+		grid-area: stage;
+		min-height: 0;
+	}
+
+	.divider {
+		grid-area: divider;
+	}
+
 	.lines {
-		flex: none;
+		grid-area: lines;
 		background: var(--panel);
 		container-type: inline-size;
 	}
@@ -134,17 +181,18 @@
 
 	.terminal {
 		display: grid;
-		flex: var(--flex, 1);
+		grid-area: terminal;
 		grid-template: 100% / 100%;
+		height: var(--height, auto);
+		min-width: 0;
 		min-height: 0;
 	}
 
-	/* On a tablet, the diagram makes way for the on-screen keyboard. */
-	:global([data-keyboard]) .bench:has(> .terminal) > :global(.diagrams) {
+	:global([data-keyboard]) .bench:has(> .terminal) > .stage {
 		display: none;
 	}
 
 	:global([data-keyboard]) .terminal {
-		flex: 1;
+		height: auto;
 	}
 </style>
