@@ -1,5 +1,6 @@
 import { tiePunctuation } from '../common/tie-punctuation.ts';
 import { hexagon } from '../app/ui/icons/hexagon.ts';
+import { ICON_RADIUS, machinePath } from '../app/ui/icons/machine-shapes.ts';
 import { ICONS } from '../app/ui/icons/icons.ts';
 import { closingOf } from '../app/catalog/closing.ts';
 import type { FigureBlock } from '../app/course/figure/still.ts';
@@ -233,11 +234,7 @@ function machine({ cluster }: Lesson, name: string): string {
 }
 /** Renders a static copy of MachineGlyph.svelte. */
 function glyph({ shape, leader }: Pick<MachineMark, 'shape' | 'leader'>): string {
-	const drawn =
-		shape === 'manager'
-			? `<path d="M${hexagon(6)}z"/>`
-			: '<rect x="-5.25" y="-5.25" width="10.5" height="10.5" rx="2.25"/>';
-	return `<svg class="first-icon${leader ? ' first-leader' : ''}" width=".9375rem" height=".9375rem" viewBox="-8 -8 16 16" aria-hidden="true">${drawn}</svg>`;
+	return `<svg class="first-icon${leader ? ' first-leader' : ''}" width=".9375rem" height=".9375rem" viewBox="-8 -8 16 16" aria-hidden="true"><path d="${machinePath(shape, ICON_RADIUS)}"/></svg>`;
 }
 const ARROW =
 	'<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"><path d="M1 6h15M12 2l4 4-4 4"/></svg>';

@@ -40,7 +40,7 @@ function imageStyles(pictures: readonly Picture[] = []): string {
 		const { paper, panel, rule, line, ink, text, honey } = COLORS[theme];
 		return `.label,.state{fill:${text}}.title,.name,.button{fill:${ink}}.middle{fill:${panel}}
 .sheet,.node{fill:${panel};stroke:${line}}.paper{fill:${paper}}.rule{fill:${rule}}.apart{fill:none;stroke-dasharray:4 4}
-.glyph,.mark path{fill:none;stroke:${ink};stroke-width:1.6;stroke-linejoin:round}.mark .full{fill:${ink}}
+.glyph,.mark path{fill:none;stroke:${ink};stroke-width:1.6;stroke-linecap:round;stroke-linejoin:round}.mark .full{fill:${ink}}
 .leader,.mark .leader{fill:${honey}}${pictureStyles(pictures, theme)}`;
 	};
 	return `${TEXT_STYLES}\n${colored('light')}\n@media(prefers-color-scheme:dark){${colored('dark')}}`;

@@ -1,3 +1,4 @@
+import { MANAGER_ICON, WORKER_ICON } from '../../ui/icons/machine-shapes.ts';
 import type { Tree } from './tree.ts';
 
 /** A machine's state at the start of the lesson. */
@@ -8,12 +9,12 @@ export interface PreviewNode {
 	state: string;
 }
 
-/** Returns a machine's 16×16 icon: a hexagon for a manager, or a square for a worker. */
+/** Returns a machine's 16×16 icon: a hexagon for a manager, or a server for a worker. */
 export const glyphOf = ({ isManager, state }: PreviewNode): Tree => [
 	'path',
 	{
 		class: state.includes('Leader') ? 'glyph leader' : 'glyph',
-		d: isManager ? 'M8 1l6 3.5v7L8 15l-6-3.5v-7z' : 'M2 2h12v12H2z'
+		d: isManager ? MANAGER_ICON : WORKER_ICON
 	}
 ];
 

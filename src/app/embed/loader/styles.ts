@@ -32,7 +32,7 @@ export const PREVIEW_STYLES = /* @__PURE__ */ [
 	'.node{flex:72px;min-width:fit-content;padding:5px 8px;border:1px solid var(--line);border-radius:6px;background:var(--panel)}',
 	'.nodes b{display:flex;align-items:center;gap:6px;font-family:ui-monospace,Menlo,Consolas,monospace}',
 	'.apart{background:none;border-style:dashed}',
-	'.glyph,.mark path{fill:none;stroke:var(--ink);stroke-width:1.6}',
+	'.glyph,.mark path{fill:none;stroke:var(--ink);stroke-width:1.6;stroke-linecap:round}',
 	'.mark .full{fill:var(--ink)}',
 	'.leader,.mark .leader{fill:var(--swarm-honey,light-dark(#e69f00,#efae2b))}'
 ].join('');

@@ -1,6 +1,7 @@
 <!-- @component A picture of the machines that a sandbox will have. -->
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
+	import { machinePath } from '../../ui/icons/machine-shapes.ts';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
 
@@ -37,15 +38,16 @@
 	{/if}
 	{#each ring as { name, x, y } (name)}
 		<g transform="translate({x} {y})"
-			><polygon points={hexagon(managers >= 5 ? 36 : 42)} /><text y="4.5">{name}</text></g
+			><path class="machine" d={machinePath('manager', managers >= 5 ? 36 : 42)} /><text y="4.5">{name}</text></g
 		>
 	{/each}
 	{#each boxes as { name, x, y } (name)}
 		<g transform="translate({x} {y})">
 			{#if boxes.length > MAX_NAMED}
-				<rect x="-9" y="-9" width="18" height="18" rx="3" />
+				<path class="machine" d={machinePath('worker', 10)} />
 			{:else}
-				<rect x="-38" y="-20" width="76" height="40" rx="6" /><rect x="-28" y="-6.5" width="13" height="13" rx="2.5" />
+				<rect x="-38" y="-20" width="76" height="40" rx="6" />
+				<path class="machine" transform="translate(-22 0)" d={machinePath('worker', 8)} />
 				<text x="8" y="4.5">{name}</text>
 			{/if}
 		</g>
@@ -67,11 +69,13 @@
 		max-height: 92%;
 	}
 
+	.machine,
 	polygon,
 	rect {
 		fill: var(--panel);
 		stroke: var(--outline);
 		stroke-width: 1.5;
+		stroke-linecap: round;
 		stroke-linejoin: round;
 	}
 

@@ -1,9 +1,9 @@
 <!--
-	@component A machine's icon: a hexagon for a manager, or a square for a worker. It also shows whether the machine is
+	@component A machine's icon: a hexagon for a manager, or a server for a worker. It also shows whether the machine is
 	the leader, down, paused or locked.
 -->
 <script lang="ts">
-	import { hexagon } from './hexagon.ts';
+	import { ICON_RADIUS, machineOutline, machinePath } from './machine-shapes.ts';
 	import type { MachineMark } from '../../../core/view/machine-mark.ts';
 
 	type Props = { mark: Pick<MachineMark, 'shape' | 'leader' | 'condition'>; size?: number };
@@ -18,11 +18,7 @@
 	class={mark.condition}
 	class:leader={mark.leader}
 >
-	{#if mark.shape === 'manager'}
-		<polygon points={hexagon(6)} class="body" />
-	{:else}
-		<rect x="-5.25" y="-5.25" width="10.5" height="10.5" rx="2.25" class="body" />
-	{/if}
+	<path d={(mark.condition === 'up' ? machinePath : machineOutline)(mark.shape, ICON_RADIUS)} class="body" />
 	{#if mark.condition === 'down' || mark.condition === 'off'}
 		<path d="M-3-3l6 6M3-3l-6 6" class="sign" />
 	{:else if mark.condition === 'paused'}
@@ -37,6 +33,7 @@
 		fill: none;
 		stroke: currentColor;
 		stroke-width: 1.5;
+		stroke-linecap: round;
 		stroke-linejoin: round;
 	}
 
@@ -50,6 +47,7 @@
 		fill: none;
 		stroke: var(--ink-3);
 		stroke-dasharray: 2 1.8;
+		stroke-linecap: butt;
 	}
 
 	.sign {

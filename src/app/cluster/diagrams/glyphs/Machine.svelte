@@ -7,6 +7,7 @@
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
 	import { ICONS } from '../../../ui/icons/icons.ts';
+	import { machineOutline, serverDetails } from '../../../ui/icons/machine-shapes.ts';
 
 	interface Props {
 		mark: Pick<MachineMark, 'shape' | 'condition' | 'leader' | 'troubles'>;
@@ -21,6 +22,7 @@
 
 	let { mark, r, candidate = false, hatch, ring = false }: Props = $props();
 	let side = $derived(2 * r - 2);
+	let outline = $derived(machineOutline(mark.shape, r));
 	let far = $derived(mark.condition === 'down' || mark.condition === 'off');
 	let cross = $derived(r > 20 ? 8 : r * 0.45);
 	let signY = $derived(r > 20 ? -r * 0.3 : 0);
@@ -30,28 +32,20 @@
 <g class="machine {mark.condition}" class:leader={mark.leader} class:candidate class:small={r <= 11}>
 	{#if mark.shape === 'manager'}
 		{#if mark.leader}<polygon class="second" points={hexagon(r + (r <= 11 ? 2.8 : 6))} />{/if}
-		<polygon class="body" points={hexagon(r)} />
+		<path class="body" d={outline} />
 		{#if hatch}
-			<polygon class="hatched" points={hexagon(r)} fill={hatch} />
+			<path class="hatched" d={outline} fill={hatch} />
 			{#if r > 16}<rect class="label-ground" x={-r * 0.8} y={-r * 0.46} width={r * 1.6} height={r * 0.98} rx="3" />{/if}
 		{/if}
 		{#if ring}<polygon class="ring" points={hexagon(r + 11)} />{/if}
 	{:else}
-		<rect class="body" x={-side / 2} y={-side / 2} width={side} height={side} rx="2.5" />
+		<path class="body" d={outline} />
 		{#if mark.condition === 'up'}
-			{@const [edge, light] = [side / 2, side / 4]}
-			<path class="bays" d="M{-edge} 0h{side}" />
-			<path class="lights" d="M{-light} {-light}h0M{-light} {light}h0" stroke-width={Math.max(1.8, side / 7)} />
+			{@const { bays, lights } = serverDetails(r)}
+			<path class="bays" d={bays} />
+			<path class="lights" d={lights} stroke-width={Math.max(1.8, side / 7)} />
 		{/if}
-		{#if hatch}<rect
-				class="hatched"
-				x={-side / 2}
-				y={-side / 2}
-				width={side}
-				height={side}
-				rx="2.5"
-				fill={hatch}
-			/>{/if}
+		{#if hatch}<path class="hatched" d={outline} fill={hatch} />{/if}
 		{#if ring}<rect
 				class="ring"
 				x={-side / 2 - 4.5}
