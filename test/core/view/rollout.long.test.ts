@@ -26,6 +26,14 @@ describe('the Rollout diagram', () => {
 		expect(viewOf(story, { at: settled.rollout!.earlier }).rollout).toMatchObject({ status: 'steady', flags: [] });
 	});
 
+	it("opens a step with its visitors' service, until another one changes", () => {
+		const story = Story.swarm(1, 0).do(WEB, 10).do('docker service create -d --name cache redis', 40);
+		story.world.view.step = { ...story.world.view.step, at: story.world.sim.now };
+		expect(viewOf(story).rollout?.service.name).toBe('cache');
+		expect(viewOf(story.do('visitors on 8080', 5)).rollout?.service.name).toBe('web');
+		expect(viewOf(story.do('docker service scale -d cache=2', 5)).rollout?.service.name).toBe('cache');
+	});
+
 	it('says why an update is paused, and counts no delay then', () => {
 		const story = web().do(`${SICK} --update-delay 90s web`, 7);
 		expect(said(story)).toContain('Next health check in');

@@ -127,9 +127,9 @@ const TOGETHER_MS = 5000;
 
 /**
  * Picks the service to show by default from those that changed recently. Prefers failures, then updates, then the
- * newest change, then the most tasks.
+ * newest change, then the most tasks. Until something changes in the step, its visitors' service beats the newest change.
  */
-export function mostRelevant<One extends { episode: Episode; size: number; isGivenUp: boolean }>(
+export function mostRelevant<One extends { episode: Episode; size: number; isGivenUp: boolean; isVisited: boolean }>(
 	all: One[],
 	stepAt: number
 ): One | undefined {
@@ -140,6 +140,7 @@ export function mostRelevant<One extends { episode: Episode; size: number; isGiv
 	const ofStep = keepNear(all, ({ episode }) => Number(episode.to >= stepAt));
 	const recent = keepNear(ofStep, (one) => one.episode.to + (one.isGivenUp ? GIVEN_UP_MS : 0), RECENT_MS);
 	const weighty = keepNear(recent, ({ episode }) => episode.weight);
-	const newest = keepNear(weighty, ({ episode }) => episode.from, TOGETHER_MS);
+	const visited = keepNear(weighty, ({ episode, isVisited }) => Number(isVisited && episode.to < stepAt));
+	const newest = keepNear(visited, ({ episode }) => episode.from, TOGETHER_MS);
 	return keepNear(newest, ({ size }) => size).at(-1);
 }

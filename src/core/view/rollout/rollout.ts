@@ -143,6 +143,8 @@ interface Candidate {
 	episode: Episode;
 	size: number;
 	isGivenUp: boolean;
+	/** True if visitors use one of the service's published ports. */
+	isVisited: boolean;
 }
 
 /**
@@ -164,7 +166,8 @@ export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoi
 				episodes,
 				episode: episodes.at(-1)!,
 				size: known.slots.size,
-				isGivenUp: isGivenUp(known, service)
+				isGivenUp: isGivenUp(known, service),
+				isVisited: ownSitesOf(cluster, service).length > 0
 			}
 		];
 	});
@@ -395,11 +398,14 @@ function updateOf(
  * Returns the sites on the service's published ports. If there are none, returns all sites, because the service may be
  * behind a proxy or another service.
  */
-function sitesOf({ visitors }: ClusterView, { ports }: ServiceSummary): string[] {
-	const sites = [...visitors.keys()];
+function sitesOf(cluster: ClusterView, service: ServiceSummary): string[] {
+	const own = ownSitesOf(cluster, service);
+	return own.length > 0 ? own : [...cluster.visitors.keys()];
+}
+
+function ownSitesOf({ visitors }: ClusterView, { ports }: ServiceSummary): string[] {
 	const portOf = (site: string): number => Number(/(?:^|:)(\d+)(?:\/|$)/.exec(site)?.[1] ?? 80);
-	const own = sites.filter((site) => ports.some(({ published }) => published === portOf(site)));
-	return own.length > 0 ? own : sites;
+	return [...visitors.keys()].filter((site) => ports.some(({ published }) => published === portOf(site)));
 }
 
 /** Returns the running timer that expires next, if any. */

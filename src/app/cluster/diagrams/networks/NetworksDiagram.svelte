@@ -45,8 +45,10 @@
 	let nodes = $derived(view.nodes.map((node) => ({ ...node, ...wiringOf(networks, node.key) })));
 	let used = $derived(nodes.filter(({ members }) => members.length > 0));
 	let serviceCount = $derived(view.networks.flatMap(({ services }) => services).length);
+	let special = $derived(view.networks.filter((one) => one.encrypted || one.attachable || one.internal));
+	let listLines = $derived(serviceCount + Math.min(1, special.length));
 	let zoom = $derived(
-		space.isStage && !inRows && view.sides.length === 0 ? networksZoom(nodes, networks.length, serviceCount, space) : 1
+		space.isStage && !inRows && view.sides.length === 0 ? networksZoom(nodes, networks.length, listLines, space) : 1
 	);
 	let isNamed = $derived(inRows || space.width / zoom / nodes.length >= NAMED_WIDTH);
 
@@ -57,6 +59,15 @@
 {#snippet box(member: Member)}<NetworkMember {member} {networks} {isNamed} {language} />{/snippet}
 
 {#snippet columns()}
+	<!-- The list below repeats these options, but is often out of view. -->
+	{#if special.length > 0}
+		<p class="special" aria-hidden="true">
+			{#each special as network (network.id)}
+				<strong>{network.name}</strong>
+				{#each optionsOf(network, language) as option (option)}<span class="option">{option}</span>{/each}
+			{/each}
+		</p>
+	{/if}
 	<div class="columns">
 		<div class="names" aria-hidden="true">
 			{#each networks as { name, isListed }, i (i)}
@@ -199,6 +210,22 @@
 		grid-template-columns: auto repeat(var(--nodes), minmax(min-content, 1fr));
 		justify-content: start;
 		margin-bottom: 0.375rem;
+	}
+
+	.special {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: baseline;
+		gap: 0.125rem 0.375rem;
+		margin-bottom: 0.25rem;
+	}
+
+	.special strong {
+		font: 600 0.75rem var(--mono);
+	}
+
+	.special .option {
+		background: var(--honey-soft);
 	}
 
 	.names {

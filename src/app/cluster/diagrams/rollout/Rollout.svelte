@@ -5,6 +5,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { rolloutText } from '../../../../languages/narration/rollout-text.ts';
+	import { visitorsStrips } from '../../../../core/view/requests/visitors.ts';
 	import { rolloutView, type RolloutChoice, type RolloutViewModel } from '../../../../core/view/rollout/rollout.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -12,9 +13,11 @@
 	import { reuseIfEqual } from '../frame/reuse-unchanged.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import { measuredSize } from '../frame/size.svelte.ts';
+	import Visitors from '../rows/Visitors.svelte';
 	import RolloutDiagram from './RolloutDiagram.svelte';
 
-	let { source, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps = $props();
+	let { source, now, speed, playing, form, narrow, language, onpick, onmenu, onlook, presentStep }: DiagramProps =
+		$props();
 	let texts = $derived(CLUSTER_TEXTS[language].rollout.choose);
 	let picked = $state.raw<RolloutChoice & { step: number }>();
 	let step = $derived(presentStep?.() ?? source.cluster.step.number);
@@ -46,6 +49,13 @@
 	/** On phones, put the controls below the chart, because vertical space is scarce. */
 	let isBelow = $derived(form === 'full' && narrow);
 	const controls = measuredSize(190, 30);
+	/** The visitors who arrived after the latest rollout had ended, and so aren't in its chart. Only live diagrams have them. */
+	let visitors = $derived.by(() => {
+		void tick;
+		const isMissing = rollout?.visitors.length === 0 && !rollout.isLive && rollout.later === undefined;
+		return isMissing && presentStep && form === 'full' ? visitorsStrips(cluster) : [];
+	});
+	const strip = measuredSize(390, 0);
 
 	/** Shows the rollout at the time `at`. If that is the latest rollout, the diagram follows new rollouts again. */
 	function turnTo(at: number | undefined): void {
@@ -86,6 +96,11 @@
 	{/if}
 {/snippet}
 
+{#if visitors.length > 0}
+	<div use:strip.observe>
+		<Visitors view={{ visitors }} space={strip.width} texts={CLUSTER_TEXTS[language]} onfocus={onpick} {onmenu} />
+	</div>
+{/if}
 <div class="page">
 	{#if !isBelow}{@render choices()}{/if}
 	<DrawingOrText {form} {narrow} {onpick} textAlternative={() => rolloutText(view, language)}>
@@ -97,6 +112,7 @@
 				{onlook}
 				onfocus={onpick}
 				beside={hasControls && isBeside ? controls.width : 0}
+				above={visitors.length > 0 ? strip.height : 0}
 			/>
 		{/snippet}
 	</DrawingOrText>

@@ -14,12 +14,20 @@
 			Pick<DiagramProps, 'onlook'> {
 		/** Width, in px, to keep free for the controls beside the title. */
 		beside?: number;
+		/** Height, in px, of what the panel shows above the chart. */
+		above?: number;
 	}
 
-	let { view, size, language, onfocus, onlook, beside = 0 }: Props = $props();
+	let { view, size, language, onfocus, onlook, beside = 0, above = 0 }: Props = $props();
 	// svelte-ignore state_referenced_locally
 	const whole = availableSpace(size, size === 'focus' ? 900 : 340, size === 'peek' ? 150 : 420);
-	let room = $derived({ width: whole.width, height: whole.height, isStage: whole.isStage, size, reserved: beside });
+	let room = $derived({
+		width: whole.width,
+		height: whole.height - above,
+		isStage: whole.isStage,
+		size,
+		reserved: beside
+	});
 </script>
 
 <div class="rollout" use:whole.observe>
