@@ -234,7 +234,7 @@
 
 	/* Only a wide line can spare two empty slots after "Why?". */
 	@container (min-width: 50rem) {
-		.slotted > :global(.frame) ~ .slot {
+		.slotted > :global(.frame ~ .slot) {
 			display: grid;
 			flex: none;
 			min-width: 7.75rem;
