@@ -84,7 +84,7 @@ export function ingressText(view: IngressViewModel, language: Language): TextAlt
 			caption: table.answers,
 			head: table.answerHead,
 			rows: view.stages
-				.flatMap(({ stops }) => stops.filter(({ count }) => count > 0))
+				.flatMap(({ kind, stops }) => stops.filter(({ count }) => kind === 'tasks' && count > 0))
 				.map(({ key, name, machine, count, task }) => ({ key, cells: [name, machine, String(count)], seq: task?.seq }))
 		}
 	];

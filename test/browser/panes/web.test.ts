@@ -39,11 +39,11 @@ describe('the browser', () => {
 			.poll(() => page.locator('#explanation').textContent())
 			.toMatch(/web\.[12] on \w+ answered your request to wrk2:8080/);
 		await page.locator('[role=tab][data-name=ingress]').click();
-		await expect.poll(() => page.locator('.ingress.focus').textContent()).toContain('browser');
-		expect(await page.locator('.ingress.focus').ariaSnapshot()).toMatch(
+		await expect.poll(() => page.locator('.focus .ingress').textContent()).toContain('browser');
+		expect(await page.locator('.focus .ingress').ariaSnapshot()).toMatch(
 			/group "mgr1":\n.*\n +- img "mgr1:\d+, published"/
 		);
-		const asked = () => page.locator('.ingress.focus .port:has(.chosen)').getAttribute('data-machine');
+		const asked = () => page.locator('.focus .ingress .port:has(.chosen)').getAttribute('data-machine');
 		await expect.poll(asked).toBe('wrk2');
 		await page.getByLabel('Request or port to show').selectOption({ index: 1 });
 		await expect.poll(asked).toBe('mgr1');

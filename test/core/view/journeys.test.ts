@@ -6,7 +6,8 @@ import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { Story } from './story.ts';
 
-const ingress = (view: ClusterView) => ingressView(view, () => 'worker');
+/** Returns the Ingress diagram's own part of its view model, without the rows that it shares with Replicas. */
+const ingress = (view: ClusterView) => ({ ...ingressView(view, () => 'worker'), replicas: undefined });
 const CREATE = 'docker service create -d';
 const ON_WORKER = '--constraint node.role==worker';
 const ON_MANAGER = '--constraint node.role==manager';

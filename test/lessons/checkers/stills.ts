@@ -1,17 +1,6 @@
 // Lays out the Raft and Ingress stills of a story. No label may overlap another or leave the picture, each mark must
 // touch the object that it names, and nothing may move from one moment to the next.
 import { isDeepStrictEqual } from 'node:util';
-import {
-	NOTE_PX,
-	tagWidth,
-	STOP,
-	type IngressLayout
-} from '../../../src/app/cluster/diagrams/ingress/ingress-layout.ts';
-import { momentLayout, storyView } from '../../../src/app/cluster/diagrams/ingress/ingress-still.ts';
-import { laneLayout } from '../../../src/app/cluster/diagrams/ingress/lanes.ts';
-import { verticalLayout } from '../../../src/app/cluster/diagrams/ingress/rail.ts';
-import { stripLayout } from '../../../src/app/cluster/diagrams/ingress/strip-layout.ts';
-import { SUBTITLE } from '../../../src/app/cluster/diagrams/glyphs/machine-row.ts';
 import { boxAround, overlap, type Box, type Extent } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { textWidth } from '../../../src/app/cluster/diagrams/layout/text.ts';
 import type { Point } from '../../../src/app/cluster/diagrams/motion.ts';
@@ -24,11 +13,12 @@ import {
 } from '../../../src/app/cluster/diagrams/raft/still-layout.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
-import { ingressView, requestKey, type IngressViewModel } from '../../../src/core/view/ingress/ingress.ts';
+import { ingressView, requestKey } from '../../../src/core/view/ingress/ingress.ts';
 import { isLost, type Moment, type StillOf } from '../../../src/core/view/moments/story.ts';
 import { raftView, type RaftViewModel } from '../../../src/core/view/raft/raft.ts';
 import type { ClusterTexts } from '../../../src/languages/en/cluster.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
+import { checkIngress } from './ingress-stills.ts';
 
 /** The stage on a laptop, with and without small diagrams beside it, and on a phone. */
 const SPACES: readonly Extent[] = [
@@ -166,76 +156,4 @@ function checkRaft(still: StillOf<RaftViewModel>, space: Extent, texts: ClusterT
 			problems.push(`${name} strikes out ${box.name}`);
 	}
 	return { problems, places: [width, height, radius, machines.map(({ name, x, y }) => [name, x, y])] };
-}
-
-function ingressBoxes({ stops, gates, labels, lanes }: IngressLayout): Named[] {
-	const textAt = (name: string, x: number, baseline: number, width: number): Named => ({
-		name,
-		x,
-		y: baseline - 9,
-		width,
-		height: 11
-	});
-	return [
-		...stops.map((one) => ({ ...one, name: `the box of ${one.stop.key}` })),
-		...gates.map((one) => ({ ...one, name: one.lines.join(' ') })),
-		...labels
-			.filter(({ text }) => text !== '')
-			.map(({ text, kind, x, y }) =>
-				textAt(text, x, y, kind === 'note' ? textWidth(text, NOTE_PX) : textWidth(text, 12, 'sans', 600))
-			),
-		...lanes.flatMap(({ mark, texts, head, x, y, height }) => {
-			if (!mark || !texts) return [];
-			const widths = [
-				textWidth(mark.machine, head.px, 'mono'),
-				...texts.near.map(({ text }) => textWidth(text, SUBTITLE.px))
-			];
-			const size = { width: Math.max(...widths), height: widths.length * SUBTITLE.line };
-			return { name: `the name of ${mark.machine}`, x: x + head.x, y: y + (height - size.height) / 2, ...size };
-		})
-	];
-}
-
-function checkIngress(still: StillOf<IngressViewModel>, space: Extent, texts: ClusterTexts): Checked {
-	const moment = still.moments[still.index]!;
-	const view = storyView(still, texts);
-	const whole =
-		(space.width > 400 ? laneLayout(view, view.rows, space, texts) : stripLayout(view, space, texts.ingress, true)) ??
-		verticalLayout(view, space.width, texts.ingress);
-	const layout = momentLayout(whole, view, moment, texts.ingress);
-	const { stops, hops, labels, lanes } = layout;
-	const { path, failure } = view.flight!;
-	const problems = crowding(ingressBoxes(layout), { width: space.width, height: layout.height });
-
-	if (hops.length !== (moment.hop ? moment.hop.index + 1 : path.length)) problems.push(`${hops.length} hops are drawn`);
-	if (moment.hop && (labels.some(({ kind }) => kind === 'reason') || hops.some(({ back }) => back !== '')))
-		problems.push('the outcome shows too early');
-	if (moment.hop && still.frames[still.index]!.flight?.failure)
-		problems.push('the text version has the outcome too early');
-	if (
-		!moment.hop &&
-		failure &&
-		!labels.some(({ kind }) => kind === 'reason') &&
-		layout.gates.length === 0 &&
-		lanes.length > 0
-	)
-		problems.push('the failure has no reason');
-	const tagged = stops.filter(({ stop }) => stop.tag);
-	if (tagged.length !== (moment.tag ? 1 : 0)) problems.push(`${tagged.length} tags are drawn`);
-	for (const { stop, label, width, isDimmed } of tagged) {
-		if (isDimmed || (stop.task && stop.task.id !== moment.tasks?.[0])) problems.push(`the tag is on ${stop.name}`);
-		const nameEnd = layout.isSmall
-			? textWidth(label, 11, 'mono')
-			: (stop.task ? STOP.afterIcon : STOP.inset) + textWidth(label, STOP.px, 'mono');
-		if (nameEnd + tagWidth(stop.tag!) + 2 > width) problems.push(`the tag covers ${stop.name}`);
-	}
-	for (const [i, { end }] of hops.entries()) {
-		const { to } = path[i]!;
-		const lane = lanes.find(({ mark }) => mark?.machine === to?.machine);
-		if (lane && (end.y < lane.y || end.y > lane.y + lane.height)) problems.push(`hop ${i + 1} misses ${to!.machine}`);
-		const isNear = (box: Box): boolean => overlap(boxAround(end, { width: 10, height: 2 }), box);
-		const targets = [...stops.filter(({ stop }) => stop.isChosen), ...layout.gates];
-		if (lane && !targets.some(isNear)) problems.push(`hop ${i + 1} doesn't touch ${to!.name}`);
-	}
-	return { problems, places: [...stops, ...lanes].map(({ x, y, width, height }) => [x, y, width, height]) };
 }

@@ -1,7 +1,7 @@
 // Checks that after each action, a lesson's diagrams fit the strip above the text on a phone, in both languages.
 import { expect } from 'vitest';
 import { arrange } from '../../../src/app/cluster/diagrams/app/arrange.ts';
-import { stripLayout } from '../../../src/app/cluster/diagrams/ingress/strip-layout.ts';
+import { ingressLayout } from '../../../src/app/cluster/diagrams/ingress/ingress-layout.ts';
 import type { Extent } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { raftLayout } from '../../../src/app/cluster/diagrams/raft/raft-layout.ts';
 import { replicasLayout } from '../../../src/app/cluster/diagrams/replicas/replicas-layout.ts';
@@ -37,7 +37,7 @@ function layoutsOf({ view, sim: { now } }: World, space: Extent, language: Langu
 	return {
 		replicas: replicasLayout([scene], { ...space, texts })(scene),
 		raft: raftLayout(raftView(view, shapeOf), 'phone', { ...space, texts, hasLog: false }),
-		ingress: stripLayout(ingressView(view, shapeOf), space, texts.ingress),
+		ingress: ingressLayout(ingressView(view, shapeOf), { ...space, texts }),
 		app: { width: map.width, height: map.height + BELOW_MAP },
 		rollout: { width: space.width, height: chart?.height ?? 0 }
 	};

@@ -128,3 +128,6 @@ export function gatesOf(port: number, machines: readonly string[], view: Cluster
 
 /** Returns true if a firewall dropped or rejected this hop. */
 export const isBlocked = ({ firewall }: Hop): boolean => firewall !== undefined && firewall.action !== 'pass';
+
+/** Returns true if a hop never got into the receiver's machine. */
+export const isLost = (hop: Hop): boolean => isBlocked(hop) || hop.failure === 'unreachable';

@@ -4,16 +4,18 @@ import { currentRequest, lastAction } from '../requests/current-request.ts';
 import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
 import { groupBy } from '../group-by.ts';
-import { accessOf, gatesOf, hidesBypass, type FirewallGate, type MachineAccess } from './access.ts';
+import { accessOf, gatesOf, hidesBypass, isLost, type FirewallGate, type MachineAccess } from './access.ts';
 import { failureOf, isDirect, pathOf, portRequests } from './port-requests.ts';
 import { hasLostReceiver, isOutdated } from '../requests/request-journey.ts';
 import type { MachineMark, ShapeOf } from '../machine-mark.ts';
-import { replicasView, type NodeRow, type TaskMark } from '../replicas/replicas.ts';
+import { replicasView, type NodeRow, type ReplicasViewModel, type TaskMark } from '../replicas/replicas.ts';
 import { isWanted } from '../task-states.ts';
 
 /** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step. */
 export interface IngressViewModel {
-	/** The machines to show: swarm nodes, public servers, and any others on the selected request's path. */
+	/** The machines' rows, which the diagram shares with Replicas. */
+	replicas: ReplicasViewModel;
+	/** The machines that the text alternative lists: swarm nodes, public servers, and any others on the selected request's path. */
 	rows: MachineMark[];
 	/** Interfaces and firewall state, by machine. Machines with nothing to show are omitted. */
 	access: Record<string, MachineAccess>;
@@ -28,9 +30,10 @@ export interface IngressViewModel {
 	stages: IngressStage[];
 	/**
 	 * Counts of requests between adjacent columns. `from` and `to` are `Stop` keys. `failures` counts the learner's
-	 * requests that failed on this link, which aren't part of `count`.
+	 * requests that failed on this link, which aren't part of `count`. `isLost` is true if the latest of those never got
+	 * into the receiver's machine. Beside a request, `count` only covers those to the same address.
 	 */
-	traffic: { from: string; to: string; count: number; failures: number }[];
+	traffic: { from: string; to: string; count: number; failures: number; isLost: boolean }[];
 	/** The requests that the user can select: one simulated visitor per site, then recent requests, newest first. */
 	last: IngressRequest[];
 	requests: number;
@@ -101,7 +104,7 @@ export interface Stop {
 	request?: IngressRequest;
 	/** A word that a still shows in the stop's box. */
 	tag?: string | undefined;
-	/** Number of requests served. A task's count includes its predecessors in the same slot. */
+	/** Number of requests that a task has answered, or that were answered through a port. A task's count includes its predecessors in the same slot. */
 	count: number;
 	task?: TaskMark;
 	gate?: FirewallGate | undefined;
@@ -119,13 +122,16 @@ export const isOpen = (state: PortState): boolean => state === 'open' || state =
  * @param wanted key of the request or port to show; defaults to the latest request, or else the first port
  */
 export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string): IngressViewModel {
-	const { services, nodeRows } = replicasView(view, shapeOf);
+	const replicas = replicasView(view, shapeOf);
+	const { services, nodeRows } = replicas;
 	const { ways, recent, visits } = portRequests(view);
 	const last = [...visits, ...recent].map((journey) => ingressRequestOf(journey, view));
 	const current = currentRequest(view);
-	const usual =
+	const latest =
 		last.find(({ key }) => current && key === requestKey(current.seq)) ??
 		(last[0] && (isOldFailure(last[0], view) || hasLostReceiver(last[0].path, view)) ? undefined : last[0]);
+	const isCutOff = ({ seq, hops }: Pick<JourneyView, 'seq' | 'hops'>): boolean => precedesSplit(seq, hops, replicas);
+	const usual = latest && isCutOff({ seq: latest.event.seq, hops: latest.path }) ? undefined : latest;
 	const published = services.flatMap(({ name, ports }) =>
 		ports
 			.filter(({ protocol, published: port }) => protocol === 'tcp' && port > 0)
@@ -169,11 +175,12 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		const inFront = gatesOf(entrance.port, gates.has(entrance.port) ? gated : machines, view);
 		for (const stop of entrance.stops) stop.gate = inFront.get(stop.machine);
 	}
-	if (flight && isDirect(flight.path)) addOtherSenders(stages, flight, last);
+	if (flight && isDirect(flight.path)) addOtherSenders(stages, flight, last, nodes);
 	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
 	countAnswers(stages, ways);
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
+		replicas,
 		rows,
 		access: accessOf(rows, view, isBypassHidden),
 		ports,
@@ -181,7 +188,9 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		stages,
 		traffic: trafficOf(
 			stages,
-			ways.filter((way) => !precedesOutage(way, view) && !hasLostReceiver(way.hops, view))
+			ways
+				.filter((way) => !flight || failureOf(way) !== undefined || addressOf(way) === flight.address)
+				.filter((way) => !precedesOutage(way, view) && !hasLostReceiver(way.hops, view) && !isCutOff(way))
 		),
 		last,
 		requests: total(ways),
@@ -202,6 +211,21 @@ const isOldFailure = (flight: IngressRequest, view: ClusterView): boolean =>
 function precedesOutage({ by, site, t }: JourneyView, view: ClusterView): boolean {
 	const tally = by === 'visitor' ? view.visitors.get(site)?.tally : undefined;
 	return tally !== undefined && tally.isFailing && t < tally.since;
+}
+
+/** Returns true for a path that was answered across the network's split before that began. */
+function precedesSplit(seq: number, hops: readonly Hop[], { nodeRows, splitSeq = 0 }: ReplicasViewModel): boolean {
+	const sideOf = ({ machine }: Party): number | undefined =>
+		nodeRows.findLast(({ mark }) => mark.machine === machine)?.side;
+	return (
+		seq < splitSeq &&
+		hops.some(({ from, to, isAnswered }) => isAnswered && to && (sideOf(from) ?? sideOf(to)) !== sideOf(to))
+	);
+}
+
+function addressOf({ host, hops }: JourneyView): string {
+	const { port } = hops[0]!;
+	return port === 80 ? host : `${host}:${port}`;
 }
 
 const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === '' || task.lost === 'unnoticed');
@@ -228,7 +252,7 @@ function stateOf({ port, service, mode }: Omit<PublishedPort, 'nodes'>, name: st
 }
 
 function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressRequest {
-	const { by, from, site, host, status, text, ms, t, seq, count } = journey;
+	const { by, from, site, status, text, ms, t, seq, count } = journey;
 	const taskOf = (id: string) => view.bestStore()?.tasks.get(id) ?? view.gone.get(id);
 	// Name a global service's task after the service, because its own name ends in a long node ID.
 	const named = (party: Party): Party => (taskOf(party.taskId)?.slot === 0 ? { ...party, name: party.service } : party);
@@ -252,7 +276,7 @@ function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressReque
 		by,
 		from: named(from),
 		site,
-		address: port === 80 ? host : `${host}:${port}`,
+		address: addressOf(journey),
 		program: CLIENTS.exec(command?.line ?? '')?.[0] ?? '',
 		path,
 		failure,
@@ -337,7 +361,8 @@ function stagesOf(
 function addOtherSenders(
 	[clients, targets]: readonly IngressStage[],
 	flight: IngressRequest,
-	all: readonly IngressRequest[]
+	all: readonly IngressRequest[],
+	nodes: readonly NodeRow[]
 ): void {
 	for (const request of all) {
 		const { from, path, address } = request;
@@ -348,7 +373,9 @@ function addOtherSenders(
 			isAbsent: !to,
 			...(to?.taskId && { key: to.taskId })
 		});
-		if (!targets!.stops.some(({ key }) => key === target.key)) targets!.stops.push(target);
+		const tasks = to?.service ? taskStage(to.service, 0, nodes).stops : [];
+		for (const stop of [...tasks, target])
+			if (!targets!.stops.some(({ key }) => key === stop.key)) targets!.stops.push(stop);
 	}
 }
 
@@ -357,13 +384,22 @@ function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyVie
 		service !== '' && /^\.\d+$/.test(name.slice(service.length)) ? name : `${service || name} ${machine}`;
 	const counts = new Map<string, number>();
 	for (const { hops, count } of ways) {
-		const slots = hops.flatMap(({ to, isAnswered }) =>
-			to?.kind === 'container' && isAnswered ? slotOf(to.name, to.service, to.machine) : []
+		const slots = hops.flatMap(({ to, port, isAnswered }) =>
+			!to || !isAnswered
+				? []
+				: to.kind === 'container'
+					? slotOf(to.name, to.service, to.machine)
+					: `${to.machine}:${port}`
 		);
 		for (const slot of new Set(slots)) counts.set(slot, (counts.get(slot) ?? 0) + count);
 	}
-	for (const { name, isService, stops } of stages.filter(({ kind }) => kind === 'tasks')) {
-		for (const [slot, same] of groupBy(stops, (stop) => slotOf(stop.name, isService ? name : '', stop.machine)))
+	for (const { kind, name, port, isService, stops } of stages) {
+		if (kind === 'client') continue;
+		const keyOf = (stop: Stop): string =>
+			kind === 'port'
+				? `${stop.machine}:${port}`
+				: slotOf(stop.name, stop.task?.service ?? (isService ? name : ''), stop.machine);
+		for (const [slot, same] of groupBy(stops, keyOf))
 			(same.find(({ task }) => task && isWanted(task)) ?? same[0]!).count = counts.get(slot) ?? 0;
 	}
 }
@@ -383,7 +419,8 @@ function trafficOf(stages: readonly IngressStage[], ways: readonly JourneyView[]
 			const stage = stages.findIndex((_, at) => keys.has(`${at} ${stops[i]}`) && keys.has(`${at - 1} ${stops[i - 1]}`));
 			if (stage < 0) continue;
 			const [from, to] = [`${stage - 1} ${stops[i - 1]}`, `${stage} ${stops[i]}`];
-			const link = links.get(from + to) ?? { from, to, count: 0, failures: 0 };
+			const link = links.get(from + to) ?? { from, to, count: 0, failures: 0, isLost: false };
+			if (hasFailed) link.isLost = isLost(way.hops[way.failedAt!]!);
 			link[hasFailed ? 'failures' : 'count'] += way.count;
 			links.set(from + to, link);
 		}

@@ -29,10 +29,6 @@ const REASONS: Record<HopFailure, string> = {
 
 const access = {
 	firewall: 'Firewall',
-	onInternet: 'on the internet',
-	fromOutside: 'from outside',
-	betweenNodes: 'between servers',
-	bothCards: ['eth0 is public', 'eth1 is private'] as [string, string],
 	networks: { public: 'Public network', private: 'Private network', local: 'Local network' },
 	open: (ports: readonly string[], isUfwOnly: boolean): string =>
 		`${isUfwOnly ? 'ufw allows' : 'open'}: ${ports.join(' ') || 'none'}`,
@@ -63,15 +59,17 @@ export const ingress = {
 		text: 'The routing mesh only works in a swarm. Run docker swarm init to create one.'
 	},
 	nothingPublished: 'No service has published a port yet.',
-	outside: 'outside',
-	heads: { client: 'Request to', port: 'Port', other: 'Other port' },
+	heads: { request: 'Request to', port: 'Port' },
 	container: (image: string): string => `${image} container`,
 	rules: { ingress: 'routing mesh', host: 'host mode', container: 'docker run -p', '': '' },
 	onPort: (port: number): string => `port ${port}`,
 	answers: (n: number): string => `${count(n, 'request')} answered`,
 	choose: 'Request or port to show',
-	allNodes: (n: number): string => `Show all ${n} nodes`,
-	fewerNodes: 'Show fewer nodes',
+	moreMachines: (n: number): string => `${count(n, 'more machine')} not shown`,
+	answeredBy: (answerer: string): string => `Answered by ${answerer}`,
+	failed: (reason: string): string => `Failed: ${reason}`,
+	soFar: (requests: number, failures: number): string =>
+		`${count(requests, 'request')} so far${failures > 0 ? `, ${failures} failed` : ''}`,
 	reasons: REASONS,
 	under: 'waiting',
 	hasChanged: 'The swarm has changed since this request.',
@@ -80,6 +78,9 @@ export const ingress = {
 		if (by === 'visitor' || by === 'browser') return by;
 		return from.kind === 'container' ? from.name : program || 'client';
 	},
+	/** The client's name with the response's HTTP status, such as 'curl ← 200'. */
+	reply: (request: IngressRequest): string =>
+		`${ingress.client(request)}${request.status > 0 ? ` ← ${request.status}` : ''}`,
 	total: (requests: number, failures: number): string =>
 		`There ${requests === 1 ? 'has' : 'have'} been ${count(requests, 'request')}${failures > 0 ? `, and ${failures} failed` : ''}.`,
 	published({ service, port, target, mode }: PublishedPort, open: number, nodes: number): string {

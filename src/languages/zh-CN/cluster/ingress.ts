@@ -6,10 +6,6 @@ const receiver = ({ to, port, service, name }: Hop): string =>
 
 const access: ClusterTexts['ingress']['access'] = {
 	firewall: '防火墙',
-	onInternet: '在互联网上',
-	fromOutside: '来自外部',
-	betweenNodes: '服务器之间',
-	bothCards: ['eth0 接公网', 'eth1 接内网'],
 	networks: { public: '公网', private: '内网', local: '局域网' },
 	open: (ports, isUfwOnly) => `${isUfwOnly ? 'ufw ' : ''}放行：${ports.join(' ') || '无'}`,
 	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
@@ -32,15 +28,16 @@ export const ingress: ClusterTexts['ingress'] = {
 	noService: { title: '还没有发布端口', text: '用 --publish 创建一个服务，就能在这里看到请求怎样到达它的任务。' },
 	noSwarm: { title: '还没有集群', text: '有了集群才有路由网格。执行 docker swarm init 可以创建一个集群。' },
 	nothingPublished: '还没有服务发布端口。',
-	outside: '集群外',
-	heads: { client: '请求地址', port: '端口', other: '其他端口' },
+	heads: { request: '请求地址', port: '端口' },
 	container: (image) => `${image} 容器`,
 	rules: { ingress: '路由网格', host: 'host 模式', container: 'docker run -p', '': '' },
 	onPort: (port) => `${port} 端口`,
 	answers: (n) => `响应了 ${n} 个请求`,
 	choose: '要显示的请求或端口',
-	allNodes: (n) => `显示全部 ${n} 个节点`,
-	fewerNodes: '只显示部分节点',
+	moreMachines: (n) => `另有 ${n} 台机器未显示`,
+	answeredBy: (answerer) => `响应来自 ${answerer}`,
+	failed: (reason) => `失败：${reason}`,
+	soFar: (requests, failures) => `累计 ${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}`,
 	reasons: {
 		closed: '端口未开放',
 		'no task': '没有运行中的任务',
@@ -67,6 +64,7 @@ export const ingress: ClusterTexts['ingress'] = {
 		if (by === 'visitor' || by === 'browser') return by === 'visitor' ? '访客' : '浏览器';
 		return from.kind === 'container' ? from.name : program || '客户端';
 	},
+	reply: (request) => `${ingress.client(request)}${request.status > 0 ? ` ← ${request.status}` : ''}`,
 	total: (requests, failures) => `共有 ${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}。`,
 	published({ service, port, target, mode }, open, nodes) {
 		const where =

@@ -1,17 +1,35 @@
 import { expect, test } from 'vitest';
-import { laneLayout } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
-import { thumbnailLayout, verticalLayout } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
-import { smallLaneLayout } from '../../../../src/app/cluster/diagrams/ingress/small-lanes.ts';
-import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
+import { ingressLayout, type IngressLayout } from '../../../../src/app/cluster/diagrams/ingress/ingress-layout.ts';
+import { rowOf } from '../../../../src/app/cluster/diagrams/rows/frame.ts';
+import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
 import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress/ingress.ts';
 import { shownReason } from '../../../../src/core/view/reducers/visitors.ts';
-import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
-import { viewOf } from '../../../cases/cases.ts';
+import { CASES, viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
 import { Story as Swarm } from '../../../core/view/story.ts';
 import { startMachines } from '../../../core/world/started-machines.ts';
+import { ingressProblems } from './ingress-problems.ts';
+
+const SPACES = [
+	{ width: 974, height: 300, fills: true },
+	{ width: 574, height: 240 },
+	{ width: 390, height: 180 },
+	{ width: 320, height: 150 }
+];
+
+/** Lays out a view model in English, after checking it in every space and language. */
+function layoutOf(view: IngressViewModel, width = 974, height = 300): IngressLayout {
+	for (const space of SPACES)
+		for (const language of LANGUAGES) {
+			const problems = ingressProblems(ingressLayout(view, { ...space, texts: CLUSTER_TEXTS[language] }));
+			expect(problems, `${language}, ${space.width} px`).toEqual([]);
+		}
+	return ingressLayout(view, { width, height, texts: CLUSTER_TEXTS.en });
+}
+
+const wordsOf = ({ labels }: { labels: { text: string }[] }): string => labels.map(({ text }) => text).join(' ');
 
 /**
  * Builds the Ingress diagram's view model for a published service.
@@ -28,57 +46,60 @@ function mesh(workers: number, replicas: number, chosen: readonly number[]): Ing
 
 test('nothing overlaps or leaves the picture, and the task that answered is always in it', () => {
 	let pictures = 0;
-	for (const workers of [1, 2, 5]) {
+	for (const workers of [1, 2, 5, 20]) {
 		for (const replicas of [1, 5, 12, 200]) {
 			const view = mesh(workers, replicas, [replicas - 1]);
-			for (const width of [320, 600, 960]) {
-				const { stops, hops, height } =
-					laneLayout(view, view.rows, { width, height: 220 }, CLUSTER_TEXTS.en) ?? verticalLayout(view, width, words);
-				expect(stops.filter((a) => stops.some((b) => a !== b && overlap(a, b)))).toEqual([]);
-				expect(stops.filter((box) => box.x + box.width > width || box.y + box.height > height)).toEqual([]);
-				expect(stops.findLast(({ stop }) => stop.isChosen)?.stop.name).toBe(`web.${replicas}`);
-				expect(hops).toHaveLength(2);
+			for (const { width, height } of SPACES) {
+				const layout = ingressLayout(view, { width, height, texts: CLUSTER_TEXTS.en });
+				expect(ingressProblems(layout)).toEqual([]);
+				expect(layout.height).toBeLessThanOrEqual(height);
+				const [, port, task] = layout.stops.filter(({ stop }) => stop.isChosen).toSorted((a, b) => a.stage - b.stage);
+				expect([port!.stop.name, task!.stop.name]).toEqual(['8080', `web.${replicas}`]);
+				if (width >= 390) expect(task!.labels[0]!.text).toBe(`web.${replicas}`);
 				pictures++;
 			}
 		}
 	}
-	console.log(`${pictures} pictures`);
+	for (const one of CASES) layoutOf(ingressView(viewOf(one.build()), () => 'worker'));
+	console.log(`${pictures} pictures of a service, and ${CASES.length} cases`);
 });
 
-test('tasks fill the available space, and bars are to scale', () => {
-	const view = mesh(1, 5, [0, 0, 0, 0, 0, 0, 0, 1]);
-	const tasks = laneLayout(view, view.rows, { width: 960, height: 230 }, CLUSTER_TEXTS.en)!.stops.filter(
-		({ stop }) => stop.task
-	);
-	expect(tasks.map(({ label }) => label)).toEqual(['web.1', 'web.2', 'web.3', 'web.4', 'web.5']);
-	expect(tasks[0]!.bar / tasks[1]!.bar).toBeCloseTo(7);
-	expect(tasks[2]!.bar).toBe(0);
-});
-
-test("the thumbnail has a lane for the request's port and task, and everything fits", () => {
-	for (const workers of [1, 2, 5, 20]) {
-		for (const replicas of [1, 5, 12, 200]) {
-			const { stops, hops, height, lanes } = smallLaneLayout(
-				mesh(workers, replicas, [replicas - 1]),
-				{ width: 260, height: 125 },
-				words
-			)!;
-			expect(height).toBeLessThanOrEqual(125);
-			expect(lanes).toHaveLength(workers <= 5 ? workers + 1 : 5);
-			expect(stops.filter((a) => a.x + a.width > 260 || stops.some((b) => a !== b && overlap(a, b)))).toEqual([]);
-			expect(stops.filter(({ stop }) => stop.isChosen).map(({ stop }) => stop.name)).toEqual([
-				'8080',
-				`web.${replicas}`
-			]);
-			expect(hops).toHaveLength(2);
-		}
-	}
+test('tasks fill the available space, and have their counts', () => {
+	const tasks = layoutOf(mesh(1, 5, [0, 0, 0, 0, 0, 0, 0, 1])).stops.filter(({ stop }) => stop.task);
+	expect(tasks.map(wordsOf).sort()).toEqual(['web.1 ×7', 'web.2 ×1', 'web.3', 'web.4', 'web.5']);
 });
 
 test('earlier requests keep their paths, also between tasks that are side by side', () => {
-	const view = mesh(5, 12, [0, 1, 7]);
-	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, CLUSTER_TEXTS.en)!;
-	expect(traffic.map(({ width }) => width >= 1.4)).toEqual([true, true]);
+	const { traffic } = layoutOf(mesh(5, 12, [0, 1, 7]), 700, 280);
+	expect(traffic.map(({ hasFailed }) => hasFailed)).toEqual([false, false]);
+});
+
+test('requests to other addresses are counts on their ports, not paths', () => {
+	const story = Swarm.swarm(1, 2).do('docker service create -d --name web -p 8080:80 --replicas 3 nginx');
+	story.do('curl wrk1:8080', 1).do('curl wrk1:8080', 1).do('curl wrk2:8080', 1);
+	const { traffic, stops } = layoutOf(ingressView(story.world.view, () => 'worker'));
+	expect(traffic).toEqual([]);
+	expect(stops.filter(({ kind }) => kind === 'port').map(wordsOf)).toEqual(['8080', '8080 ×2', '8080 ×1']);
+});
+
+test("a request that a firewall between the nodes drops ends at the machine's edge", () => {
+	const story = Swarm.swarm(1, 1).do(
+		'docker service create -d --name web -p 8080:80 --constraint node.role==worker nginx'
+	);
+	story.do('fault block wrk1 4789', 1).do('curl -m 1 localhost:8080', 3);
+	const { hops, frame } = layoutOf(ingressView(story.world.view, () => 'worker'));
+	expect(hops.at(-1)).toMatchObject({ endsAt: 'edge', hasFailed: true, end: { y: rowOf(frame, 'wrk1')!.y } });
+});
+
+test('no path crosses a split', () => {
+	const story = Swarm.swarm(1, 1).do(
+		'docker service create -d --name web -p 8080:80 --constraint node.role==worker nginx'
+	);
+	const drawn = (): IngressLayout => layoutOf(ingressView(story.world.view, () => 'worker'));
+	story.do('curl mgr1:8080', 1).do('fault partition mgr1 | wrk1', 1);
+	expect(drawn()).toMatchObject({ frame: { splits: [{}] }, hops: [], traffic: [] });
+	story.do('curl -m 1 mgr1:8080', 2);
+	expect(drawn().hops.map(({ endsAt }) => endsAt)).toEqual(['stop', 'split']);
 });
 
 test('a request that failed earlier keeps its cross', () => {
@@ -88,8 +109,8 @@ test('a request that failed earlier keeps its cross', () => {
 	story.do('fault block wrk1 4789', 1).do('curl -m 1 localhost:8080', 3).do('fault heal', 1).do('curl wrk1:8080', 3);
 	const view = ingressView(story.world.view, () => 'worker');
 	expect(view.flight!.failure).toBeUndefined();
-	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, CLUSTER_TEXTS.en)!;
-	expect(traffic.filter(({ failedAt }) => failedAt)).toHaveLength(1);
+	const { traffic } = layoutOf(view);
+	expect(traffic.filter(({ hasFailed }) => hasFailed)).toHaveLength(1);
 });
 
 test('a path disappears with its task', () => {
@@ -110,27 +131,36 @@ test("requests to a container's own address are drawn from both machines", () =>
 	const story = Swarm.swarm(1, 1).do('wrk1$ docker run -d --name own nginx');
 	story.do('wrk1$ curl 172.17.0.2', 1).do('curl -m 1 172.17.0.2', 2);
 	const view = ingressView(story.world.view, () => 'worker');
-	const { stops, traffic, labels } = laneLayout(view, view.rows, { width: 700, height: 280 }, CLUSTER_TEXTS.en)!;
-	expect(stops.map(({ stop, label }) => `${stop.machine}: ${label}`)).toEqual([
+	const { stops, traffic, reason } = layoutOf(view);
+	expect(stops.map((one) => `${one.stop.machine}: ${one.labels[0]!.text}`)).toEqual([
 		'mgr1: curl',
 		'wrk1: curl ← 200',
 		'mgr1: 172.17.0.2',
 		'wrk1: own'
 	]);
-	expect([traffic.length, labels.at(-1)!.text]).toEqual([1, 'no route']);
+	expect([traffic.length, reason[0]!.text]).toEqual([1, 'no route']);
 	expect(ingressText(view, 'en').sentence).toContain('172.17.0.2 failed');
 });
 
-test("the request's task comes first in its lane, so that its path passes no other task", () => {
+test("a service's tasks stay in view when a request to the address of one fails on another machine", () => {
+	const story = Swarm.swarm(1, 2).do(
+		'docker service create -d --name web --replicas 2 --constraint node.role==worker nginx'
+	);
+	story.do('wrk1$ curl 172.17.0.2', 1).do('curl -m 1 172.17.0.2', 2);
+	const { stops } = layoutOf(ingressView(story.world.view, () => 'worker'));
+	expect(stops.flatMap(({ stop }) => stop.task?.name ?? []).sort()).toEqual(['web.1', 'web.2']);
+});
+
+test("the request's task comes first in its row, so that its path passes no other task", () => {
 	const view = mesh(5, 12, [10]);
-	const { stops, hops } = laneLayout(view, view.rows, { width: 800, height: 280 }, CLUSTER_TEXTS.en)!;
+	const { stops, hops } = layoutOf(view, 974, 240);
 	const chosen = stops.findLast(({ stop }) => stop.isChosen)!;
-	expect(stops.filter(({ stop, y }) => stop.task && y === chosen.y).map(({ label }) => label)).toEqual([
+	expect(stops.filter(({ stop, y }) => stop.task && y === chosen.y).map(({ stop }) => stop.name)).toEqual([
 		'web.11',
 		'web.1',
 		'web.6'
 	]);
-	expect(hops.at(-1)!.end.x).toBe(chosen.x - 3);
+	expect(hops.at(-1)!.end.x).toBe(chosen.x - 2);
 });
 
 test('the drawn visit fails for the reason that the caption gives', () => {
@@ -145,11 +175,6 @@ test('the drawn visit fails for the reason that the caption gives', () => {
 	}
 });
 
-test("the thumbnail lists the request's hops if there's no room for lanes", () => {
-	const { labels } = thumbnailLayout(mesh(1, 1, [0]), { width: 244, height: 120 }, words);
-	expect(labels.map(({ text }) => text)).toEqual(['client ← 200', 'mgr1:8080', 'web.1 on wrk1']);
-});
-
 test('a request ends at the firewall that drops it, and passes the one that Docker bypasses', () => {
 	const { run, view } = startMachines('29', {
 		machines: [
@@ -161,12 +186,12 @@ test('a request ends at the firewall that drops it, and passes the one that Dock
 		run('curl -m 1 203.0.113.1:8080', 'laptop');
 		const model = ingressView(view, () => 'manager');
 		const text = JSON.stringify(ingressText(model, 'en'));
-		return { ...laneLayout(model, model.rows, { width, height: 230 }, CLUSTER_TEXTS.en)!, text };
+		return { ...layoutOf(model, width, 230), text };
 	};
 	run('docker service create --name web -p 8080:80 nginx');
 	const bare = tryPort(960);
 	expect(bare.gates).toEqual([]);
-	expect(bare.lanes.map(({ mark }) => mark?.shape)).toEqual(['worker', 'manager']);
+	expect(bare.frame.rows.map(({ node }) => node.mark.shape)).toEqual(['worker', 'manager']);
 	run('ufw allow 22; ufw enable');
 	const open = tryPort(960);
 	expect(open.text).toContain('DOCKER-USER lets 8080 through from outside, bypassing ufw');
@@ -174,9 +199,8 @@ test('a request ends at the firewall that drops it, and passes the one that Dock
 	expect(open.hops[0]!.end.x).toBeGreaterThan(open.gates[0]!.x + open.gates[0]!.width);
 	run('iptables -I DOCKER-USER -i eth0 -j DROP');
 	for (const width of [700, 960]) {
-		const { gates, hops, stops } = tryPort(width);
-		expect(gates.map(({ lines }) => lines)).toEqual([['DOCKER-USER', 'drops 8080']]);
+		const { gates, hops } = tryPort(width);
+		expect(gates.map(wordsOf)).toEqual(['DOCKER-USER drops 8080']);
 		expect(hops.at(-1)!.end.x).toBeLessThan(gates[0]!.x);
-		expect(stops.filter((stop) => overlap(stop, gates[0]!))).toEqual([]);
 	}
 });

@@ -110,7 +110,12 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				expect(body).not.toContain('data-port');
 				continue;
 			}
-			const open = view.ports.flatMap(({ nodes }) => nodes).filter(({ state }) => state === 'open' || state === 'host');
+			// The rows have the port that's shown, and the panel lists them all.
+			for (const { port, service } of view.ports) expect(body, one.name).toContain(`>${port} → ${service}`);
+			const shown = view.ports.filter(({ port }) =>
+				view.stages.some((stage) => stage.kind === 'port' && stage.port === port)
+			);
+			const open = shown.flatMap(({ nodes }) => nodes).filter(({ state }) => state === 'open' || state === 'host');
 			expect(all(body, 'data-port'), one.name).toHaveLength(open.length);
 			expect(all(body, 'data-hop'), one.name).toHaveLength(view.flight?.path.length ?? 0);
 			expect(unescape(body), one.name).toContain(alternative.sentence);

@@ -4,6 +4,7 @@
 <script lang="ts">
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 	import { ingressView, requestKey } from '../../../../core/view/ingress/ingress.ts';
+	import { visitorsSecond } from '../../../../core/view/requests/redraw-key.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import { shapesOf } from '../shapes.ts';
@@ -16,9 +17,11 @@
 	 */
 	let chosen = $state.raw<{ key: string; when: string } | undefined>();
 	const when = (): string => `${source.cluster.step.number} ${source.cluster.requestCount}`;
-	let view = $derived(
-		ingressView(source.cluster, shapesOf(machines), chosen?.when === when() ? chosen.key : undefined)
-	);
+	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
+	let view = $derived.by(() => {
+		void second;
+		return ingressView(source.cluster, shapesOf(machines), chosen?.when === when() ? chosen.key : undefined);
+	});
 	let moment = $derived.by(() => {
 		const last = still?.moments.at(-1)!.statement;
 		if (still?.moments[still.index]!.diagram !== 'ingress' || last?.is !== 'event') return undefined;

@@ -1,185 +1,139 @@
 <!--
-	@component Draws the path of one request and its response: from the client through ports, proxies and the routing
-	mesh to a task.
+	@component Draws the path of one request across the machines' rows: from the client through ports, proxies and the
+	routing mesh to a task.
 -->
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
-	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
+	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 	import { isStrip, type DrawingProps } from '../diagram-props.ts';
-	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
-	import { enlarger } from '../frame/enlarge.ts';
-	import { availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/motion-state.svelte.ts';
+	import Labels from '../glyphs/Labels.svelte';
+	import Patterns from '../glyphs/Patterns.svelte';
+	import { rowOf, type FrameRow } from '../rows/frame.ts';
+	import { subtitlesOf } from '../rows/row-head.ts';
+	import { RowSpace } from '../rows/row-space.svelte.ts';
+	import Row from '../rows/Row.svelte';
+	import Rows from '../rows/Rows.svelte';
+	import SmallTasks from '../rows/SmallTasks.svelte';
+	import { ingressLayout } from './ingress-layout.ts';
 	import IngressChoice from './IngressChoice.svelte';
-	import IngressRequest from './IngressRequest.svelte';
 	import IngressGate from './IngressGate.svelte';
-	import IngressLane from './IngressLane.svelte';
+	import IngressRequest from './IngressRequest.svelte';
 	import IngressStop from './IngressStop.svelte';
-	import { momentLayout, storyView } from './ingress-still.ts';
-	import { detailOf, laneLayout } from './lanes.ts';
-	import { limitItems, type IngressLayout } from './ingress-layout.ts';
-	import { thumbnailLayout, verticalLayout } from './rail.ts';
-	import { smallLaneLayout } from './small-lanes.ts';
-	import { stripLayout } from './strip-layout.ts';
 
 	interface Props extends DrawingProps<IngressViewModel> {
 		/** Called when the user selects another request or port. If undefined, the drop-down is hidden. */
 		onshow?: (key: string) => void;
 	}
 
-	const MAX_LANES = 8;
+	/** The height of the drop-down with its margin, in px. It's higher for a finger. */
+	const CHOICE = { pointer: 32, finger: 52 };
 
-	let { view: current, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
-	const motion = new MotionState();
+	let { view, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
+	const uid = $props.id();
 	// svelte-ignore state_referenced_locally
-	const space = availableSpace(size, 1040, 400);
-	let { width, height } = $derived(space);
+	const space = new RowSpace(size, () => (still?.frames ?? [view]).map(({ replicas }) => replicas));
 	let texts = $derived(CLUSTER_TEXTS[language]);
-	let t = $derived(texts.ingress);
-	let peek = $derived(size === 'peek');
-	let moment = $derived(still?.moments[still.index]);
-	let view = $derived(still ? storyView(still, texts) : current);
-	let { flight } = $derived(view);
-	/** True if the user has chosen to show all nodes of a large cluster. */
-	let all = $state(false);
-	/** True if there's no port to draw. Machines with a public address or a firewall are still worth drawing. */
-	let isIdle = $derived(view.stages.length === 0);
-	let isDrawn = $derived(!isIdle || (!peek && Object.keys(view.access).length > 0));
-	let isLow = $derived(isStrip(size, height) && !isIdle);
-	const enlarge = enlarger();
-	let whole = $derived.by(() => {
-		if (peek)
-			return {
-				...(smallLaneLayout(view, { width, height }, t) ?? thumbnailLayout(view, { width, height }, t)),
-				zoom: 1
-			};
-		if (isLow) return { ...stripLayout(view, { width, height }, t, still !== undefined), zoom: 1 };
-		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
-		const rows = all ? view.rows : limitItems(view.rows, MAX_LANES, ({ machine }) => touched.has(machine));
-		// Always reserve space for the drop-down list of requests, even before it appears.
-		const reserved = isIdle ? 52 : 34;
-		const lanesAt = (across: number): IngressLayout | undefined =>
-			laneLayout(view, rows, { width: across, height: height - reserved }, texts);
-		const plain = (size === 'phone' && flight ? undefined : lanesAt(width)) ?? verticalLayout(view, width, t);
-		return enlarge(space, { minWidth: 480, reserved }, (across) => {
-			// Don't grow at the cost of a name or a stop. The plain layout is too wide for any zoom.
-			const narrower = across < width ? lanesAt(across) : undefined;
-			return narrower && detailOf(narrower) === detailOf(plain) ? narrower : plain;
-		});
-	});
-	let layout = $derived(moment ? momentLayout(whole, view, moment, t) : whole);
-	/** Group ports and tasks by machine, so that screen readers announce them together. */
-	let groups = $derived.by(() => {
-		const lanes = new Map(layout.lanes.map((lane) => [lane.mark?.machine ?? t.outside, lane]));
-		const stops = groupBy(layout.stops, ({ stop }) => stop.machine || t.outside);
-		return [...new Set([...lanes.keys(), ...stops.keys()])].map((name) => ({
-			name,
-			lane: lanes.get(name),
-			stops: stops.get(name) ?? []
-		}));
-	});
+	let moves = $derived(space.moves(speed));
+	/** The strip above a phone's lesson has no room for the drop-down. The enlarged diagram has it. */
+	let hasChoice = $derived(
+		onshow !== undefined && !still && view.last.length + view.ports.length > 1 && !isStrip(size, space.available.height)
+	);
+	let reserved = $derived(hasChoice ? CHOICE[size === 'phone' ? 'finger' : 'pointer'] : 0);
+	let layout = $derived(ingressLayout(view, { ...space.box, texts, still, reserved }));
+	let { flight } = $derived(layout.view);
+	let stops = $derived(groupBy(layout.stops, ({ stop }) => rowOf(layout.frame, stop.machine)?.key ?? ''));
+
+	function labelOf({ node: { mark } }: FrameRow): string {
+		const { labels = [], cards = [] } = view.access[mark.machine] ?? {};
+		const { networks, rules } = texts.ingress.access;
+		const details = cards.flatMap((card) => [`${networks[card.network]} ${card.name} ${card.address}`, rules(card)]);
+		return [texts.machine.label(mark), ...labels, ...details].join(texts.comma);
+	}
 </script>
 
-{#if isIdle}<Empty
-		{...view.rows.some(({ nodeId }) => nodeId !== '') ? t.noService : t.noSwarm}
-		{peek}
-		isAlone={!isDrawn}
-	/>{/if}
-{#if isDrawn}
-	<div class="ingress {size}" use:space.observe use:motion.observe>
-		<div class="picture">
-			<Drawing
-				name={t.name}
-				sentence={ingressText(current, language).sentence}
-				width={layout.width}
-				height={layout.height}
-				zoom={whole.zoom}
-				{peek}
-				{onfocus}
-				{onmenu}
-			>
-				{#each groups as { name, lane, stops } (name)}
-					<g role="group" aria-label={name}>
-						{#if lane}<IngressLane {lane} access={view.access[name]} {texts} />{/if}
-						{#each stops as place (place.stop.key)}<IngressStop
-								{place}
-								{flight}
-								hasLane={lane !== undefined}
-								isSmall={layout.isSmall ?? false}
-								{texts}
-							/>{/each}
-					</g>
-				{/each}
-				{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
-				{#each layout.traffic as { d, width: thickness, failedAt }, i (i)}
-					<path class="traffic" class:failed={failedAt} {d} stroke-width={thickness} />
-					{#if failedAt}<path class="cross" d="M{failedAt.x - 4} {failedAt.y - 4}l8 8m0-8l-8 8" />{/if}
-				{/each}
-				<!--
-					Hide the column headings from screen readers, because each element's own label has the same information.
-				-->
-				<g aria-hidden={layout.lanes.length > 0}>
-					{#each layout.labels as { text, kind, x, y }, i (i)}<text class={kind} {x} {y}>{text}</text>{/each}
-				</g>
-				{#if flight}<IngressRequest
-						flight={moment?.hop ? { ...flight, failure: undefined } : flight}
-						hops={layout.hops}
-						stressed={moment?.hop?.standsOut ? moment.hop.index : undefined}
-						moves={motion.canAnimate(speed) && playing && !peek && !still}
-					/>{/if}
-				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
-			</Drawing>
-		</div>
-		{#if !peek && !isLow && layout.lanes.length > 0 && view.rows.length > MAX_LANES}
-			<button class="button small page-sized" onclick={() => (all = !all)}
-				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
-			>
-		{/if}
-		{#if !peek && !isIdle && !still}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
-	</div>
+{#snippet stopsIn(key: string)}
+	{#each stops.get(key) ?? [] as place (place.stop.key)}<IngressStop {place} {flight} {texts} patterns={uid} />{/each}
+{/snippet}
+
+{#if view.replicas.nodeRows.length === 0}
+	<Empty {...texts.ingress.noSwarm} />
+{:else}
+	{@const { frame, panel } = layout}
+	<Rows
+		view="ingress"
+		sentence={ingressText(view, language).sentence}
+		{space}
+		{frame}
+		height={layout.height}
+		cluster={view.replicas}
+		{texts}
+		{onfocus}
+		{onmenu}
+	>
+		<Patterns id={uid} />
+		<rect class="panel" x={panel.x} y={panel.y} width={panel.width} height={panel.height} rx="6" />
+		{@render stopsIn('')}
+		{#each frame.rows as row (row.key)}
+			{@const { machine } = row.node.mark}
+			<g role="group" aria-label={machine}>
+				<Row
+					{row}
+					head={frame.head}
+					subtitles={subtitlesOf(row.node, texts)}
+					label={labelOf(row)}
+					emphasis={layout.dimmed.includes(machine) ? 'dim' : 'usual'}
+					{moves}
+					reduced={space.motion.reduced}
+				/>
+				{@render stopsIn(row.key)}
+			</g>
+		{/each}
+		<SmallTasks tasks={layout.small} {moves} />
+		<!-- The description and the marks' own labels say the same as these lines and words. -->
+		<g class="drawn" aria-hidden="true">
+			{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
+			{#each layout.traffic as { d, width, end, hasFailed }, i (i)}
+				<path class="traffic" class:failed={hasFailed} {d} stroke-width={width} />
+				{#if hasFailed}<path class="cross" d="M{end.x - 4} {end.y - 4}l8 8m0-8l-8 8" />{/if}
+			{/each}
+			<Labels labels={[...panel.labels, ...panel.outcome, ...layout.labels, ...layout.reason]} />
+			{#if flight}<IngressRequest
+					{flight}
+					hops={layout.hops}
+					moment={still?.moments[still.index]}
+					moves={moves && (playing || still !== undefined)}
+				/>{/if}
+			{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
+		</g>
+		{#snippet overlay()}
+			{#if hasChoice && onshow}<IngressChoice {view} {language} {panel} zoom={space.box.zoom} {onshow} />{/if}
+		{/snippet}
+	</Rows>
 {/if}
 
 <style>
-	.picture {
-		overflow: clip;
+	.panel {
+		fill: var(--paper);
+		stroke: var(--line-2);
 	}
 
-	.button {
-		margin: 0 0.75rem 0.5rem;
-	}
-
-	text {
-		fill: var(--ink);
-		font: 600 12px/1 var(--sans);
+	.drawn {
 		pointer-events: none;
-	}
-
-	.note {
-		fill: var(--ink-2);
-		font-size: 11.5px;
-		font-weight: 400;
 	}
 
 	.wire {
 		fill: none;
 		stroke: var(--ink-2);
 		stroke-width: 2;
-		pointer-events: none;
-	}
-
-	.blocked,
-	.reason {
-		fill: var(--bad-ink);
 	}
 
 	.traffic {
 		fill: none;
 		stroke: var(--req);
-		opacity: 0.65;
-		pointer-events: none;
+		opacity: 0.5;
 	}
 
 	.traffic.failed {
@@ -192,6 +146,5 @@
 		stroke: var(--bad-ink);
 		stroke-width: 2.2;
 		stroke-linecap: round;
-		pointer-events: none;
 	}
 </style>

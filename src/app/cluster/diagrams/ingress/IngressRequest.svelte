@@ -1,27 +1,29 @@
 <!--
-	@component Draws a request's path as a solid line and its reply as a dashed line, and animates a dot along both.
+	@component Draws a request's path, and animates a dot along it and back. In a story, the dot only makes the moment's own
+	part of the way.
 -->
 <script lang="ts">
 	import { easeLinear, easeSinInOut } from 'd3';
 	import { untrack } from 'svelte';
 	import type { IngressRequest } from '../../../../core/view/ingress/ingress.ts';
+	import type { Moment } from '../../../../core/view/moments/story.ts';
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
-	import type { PlacedHop } from './ingress-layout.ts';
+	import { CROSS, type PlacedHop } from './links.ts';
 
 	interface Props {
 		flight: IngressRequest;
 		hops: readonly PlacedHop[];
-		/** The index of the hop that a still is about. */
-		stressed: number | undefined;
+		moment: Moment | undefined;
 		moves: boolean;
 	}
 
-	let { flight, hops, stressed, moves }: Props = $props();
+	let { flight, hops, moment, moves }: Props = $props();
 	let root: SVGGElement;
 	let dot = $state.raw<{ x: number; y: number; isReply: boolean } | undefined>();
 	let stop: (() => void) | undefined;
-	let key = $derived(flight.key);
+	let stressed = $derived(moment?.hop?.standsOut ? moment.hop.index : undefined);
+	let key = $derived(`${flight.key} ${moment && (moment.hop ? stressed : 'answer')}`);
 	let endedAt = $derived(flight.t);
 	let mayMove = $derived(moves);
 
@@ -31,8 +33,11 @@
 	}
 
 	function travel(): void {
-		const there = [...root.querySelectorAll<SVGPathElement>('.there')];
-		const legs = [...there, ...[...root.querySelectorAll<SVGPathElement>('.back')].reverse()];
+		const paths = [...root.querySelectorAll<SVGPathElement>('.there')];
+		const isNew = (i: number): boolean => !moment || i === stressed || (!moment.hop && hops[i]!.hasFailed);
+		const there = paths.filter((_, i) => isNew(i));
+		const legs = [...there, ...paths.filter((_, i) => hops[i]!.isAnswered).reverse()];
+		if (legs.length === 0) return;
 		stop = tween({
 			ms: legs.length * TIMES.hop,
 			ease: easeLinear,
@@ -64,24 +69,21 @@
 <g
 	class="flight"
 	class:past={flight.isPast}
-	class:failed={flight.failure}
+	class:failed={hops.some(({ hasFailed }) => hasFailed)}
 	class:waiting={flight.isWaiting}
-	aria-hidden="true"
 	bind:this={root}
 >
-	{#each hops as { d, back, end, heading }, i (i)}
-		<g class:stressed={i === stressed}>
-			{#if back}<path class="back" d={back} />{/if}
-			<path class="there" {d} data-hop={i + 1} />
-			<g transform="{translate(end)} rotate({heading})">
-				{#if flight.failure && i === hops.length - 1}
-					<circle class="failure" cx="-7" r="7.5" />
-					<path class="cross" d="M-10-3l6 6m0-6l-6 6" />
-				{:else}
-					<path class="arrow" d="M2 0l-8-4.5v9z" />
-				{/if}
-			</g></g
-		>
+	{#each hops as { d, end, endsAt, hasFailed, hasWall }, i (i)}
+		<path class="there" class:stressed={i === stressed} {d} data-hop={i + 1} />
+		<g transform={translate(end)}>
+			{#if hasFailed}
+				{#if hasWall}<path class="wall" d="M-15 0h30" />{/if}
+				<circle class="failure" r={CROSS} />
+				<path class="cross" d="M-2.5-2.5l5 5m0-5l-5 5" />
+			{:else if endsAt === 'stop'}
+				<path class="arrow" d="M2 0l-8-4.5v9z" />
+			{/if}
+		</g>
 	{/each}
 	{#if dot}<circle class="dot" class:reply={dot.isReply} cx={dot.x} cy={dot.y} r="5" />{/if}
 </g>
@@ -89,7 +91,6 @@
 <style>
 	.flight {
 		color: var(--req);
-		pointer-events: none;
 	}
 
 	.failed {
@@ -100,20 +101,14 @@
 		opacity: 0.6;
 	}
 
-	.there,
-	.back {
+	.there {
 		fill: none;
 		stroke: currentcolor;
-		stroke-width: 2.4;
+		stroke-width: 2.6;
 	}
 
-	.stressed .there {
+	.stressed {
 		stroke-width: 4;
-	}
-
-	.back {
-		stroke-width: 1.4;
-		stroke-dasharray: 4 3;
 	}
 
 	.waiting .there {
@@ -122,6 +117,11 @@
 
 	.arrow {
 		fill: currentcolor;
+	}
+
+	.wall {
+		stroke: var(--bad-ink);
+		stroke-width: 4;
 	}
 
 	.failure {

@@ -1,134 +1,195 @@
-import { max, scaleLinear } from 'd3';
-import { isBlocked, type FirewallGate } from '../../../../core/view/ingress/access.ts';
-import type { IngressRequest, IngressViewModel, IngressStage, Stop } from '../../../../core/view/ingress/ingress.ts';
-import type { MachineMark } from '../../../../core/view/machine-mark.ts';
-import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import type { RowHead } from '../glyphs/machine-row.ts';
-import type { Box, Extent } from '../layout/boxes.ts';
-import { textWidth } from '../layout/text.ts';
-import type { Point } from '../motion.ts';
-import type { LaneTexts } from './lane-texts.ts';
+// Lays out the Ingress diagram on the shared rows. From left to right, a row has its machine's name, its addresses and
+// rules, the columns of the request, the private network, and the other tasks.
+import { sum } from 'd3';
+import type { IngressStage, IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
+import type { StillOf } from '../../../../core/view/moments/story.ts';
+import type { Extent } from '../layout/boxes.ts';
+import { labelAt, sans, widthIn, type Label } from '../layout/labels.ts';
+import { framesFor, rowOf, type Frame, type FrameOptions } from '../rows/frame.ts';
+import { smallTasks, type SmallTasks } from '../rows/small-tasks.ts';
+import {
+	placeColumn,
+	planColumns,
+	STRONG,
+	type ColumnPlan,
+	type IngressTexts,
+	type PlacedGate,
+	type PlacedStop
+} from './columns.ts';
+import { momentLayout, storyView } from './ingress-still.ts';
+import { placeLinks, type Span } from './links.ts';
+import { notePlans, placeNotes, rulesOf, type NotePlan } from './notes.ts';
+import { placePanel, reasonOf, type PlacedPanel } from './panel-layout.ts';
 
-/**
- * Positions of all elements of the Ingress diagram. Computed by lanes.ts, by small-lanes.ts for thumbnails and
- * strips, or by rail.ts if lanes don't fit.
- */
-export interface IngressLayout extends Extent {
-	/** One lane per machine. A lane whose `mark` is undefined represents everything outside the cluster. */
-	lanes: Lane[];
-	gates: PlacedGate[];
-	/** SVG path of the private network that connects the machines' lanes. */
-	wire?: string;
+/** All coordinates are absolute, except for the labels of `small`'s boxes. */
+export interface IngressLayout extends Extent, ReturnType<typeof placeLinks> {
+	/** The view model that is drawn. In a story, it has the finished request. */
+	view: IngressViewModel;
+	frame: Frame;
+	panel: PlacedPanel;
+	/** The clients, ports and tasks. */
 	stops: PlacedStop[];
+	gates: PlacedGate[];
+	/** The headings, and the text in the rows. */
 	labels: Label[];
-	/** The paths of earlier requests. `failedAt` is where to draw a cross, if some of them failed. */
-	traffic: { d: string; width: number; failedAt?: Point }[];
-	/** The hops of the displayed request. */
-	hops: PlacedHop[];
-	/** True if some published ports didn't fit into the drawing. */
-	hasHiddenPorts: boolean;
-	/** True if the stops only have room for their labels. */
-	isSmall?: boolean;
+	/** Why the request has failed, if its last row has room for that. */
+	reason: Label[];
+	small: SmallTasks;
+	/** SVG path of the private network. */
+	wire: string;
+	/** The machines that a story's moment isn't about. */
+	dimmed: string[];
 }
 
-export interface Lane extends Box {
-	mark: MachineMark | undefined;
-	head: RowHead;
-	texts: LaneTexts | undefined;
-	farX: number;
-	isDimmed?: boolean;
+export interface IngressOptions extends Pick<FrameOptions, 'width' | 'height' | 'fills' | 'texts'> {
+	still?: StillOf<IngressViewModel> | undefined;
+	/** The height to keep free at the bottom of the panel, for the drop-down. */
+	reserved?: number;
 }
 
-export interface PlacedStop extends Box {
-	stop: Stop;
-	kind: IngressStage['kind'];
-	label: string;
-	/** Length, in px, of the bar that shows the request count. */
-	bar: number;
-	isDimmed?: boolean;
+/** `text` separates a block of text from its neighbours, and `wire` has room for the private network's wire. */
+const GAP = { text: 10, wire: 24, edge: 4, most: 130 };
+/** The share of the spare width that the other tasks may take beside a request. */
+const SMALL_SHARE = 0.5;
+const HEADING = sans(11.5, 600);
+
+export function ingressLayout(present: IngressViewModel, options: IngressOptions): IngressLayout {
+	const { still, reserved = 0 } = options;
+	const texts = options.texts.ingress;
+	const view = still ? storyView(still, options.texts) : present;
+	const { flight, stages } = view;
+	const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
+	const clusters = (still?.frames ?? [view]).map(({ replicas }) => replicas);
+	const frameOf = framesFor(clusters, { ...options, isNeeded: ({ mark }) => touched.has(mark.machine) });
+	const frame = frameOf(clusters[still?.index ?? 0]!);
+
+	const { x: rowX, width: rowWidth } = frame.headings;
+	const left = rowX + frame.head.width + (rowWidth < 300 ? GAP.edge : GAP.text);
+	const { notes, plan, lead, spare: free } = fit(view, frame, rowX + rowWidth - GAP.edge - left, texts);
+	const { columns, form } = plan;
+
+	let spare = free;
+	const last = flight && rowOf(frame, flight.path.at(-1)!.to?.machine ?? flight.path.at(-1)!.from.machine);
+	const why = flight ? reasonOf(flight, texts) : '';
+	const hasReason = why !== '' && last !== undefined && widthIn(why, STRONG) + GAP.text <= spare;
+	if (hasReason) spare -= widthIn(why, STRONG) + GAP.text;
+	const drawn = new Set(
+		stages.flatMap(({ stops }) => stops.map(({ task, machine, name }) => task?.id ?? machine + name))
+	);
+	const small = smallTasks(
+		frame,
+		(spare - GAP.text) * (stages.length > 0 ? SMALL_SHARE : 1),
+		({ id, node, name }) => !drawn.has(id) && !drawn.has(node + name)
+	);
+	if (small.width > 0) spare -= small.width + GAP.text;
+
+	const gap = Math.min(GAP.most, form.gap + Math.max(0, Math.floor(spare / Math.max(1, columns.length - 0.5))));
+	const spans = columns.map((column, i): Span => {
+		const entrance = left + lead + sum(columns.slice(0, i), (one) => one.lead + one.width + gap);
+		return { entrance, x: entrance + column.lead, right: entrance + column.lead + column.width };
+	});
+	const placed = spans.map(({ x }, i) => placeColumn(plan, i, x, frame, texts));
+	const gates = placed.flatMap((one) => one.gates);
+	const panel = placePanel(view, frame, {
+		texts,
+		reserved,
+		namesGates: gates.some(({ labels }) => labels.length < 2),
+		namesRules: notes.near.width === 0
+	});
+	const stops = [...(panel.client ? [panel.client] : []), ...placed.flatMap((one) => one.stops)];
+	const links = placeLinks(view, frame, stops, spans);
+
+	const farX = rowX + rowWidth - Math.max(GAP.edge, small.width && small.width + GAP.text) - notes.far.width;
+	const ys = [...notes.far.lines.keys()].map(({ y, height }) => y + height / 2);
+	const { networks, firewall } = texts.access;
+	const headings: Heading[] = [
+		{ x: left, wordings: notes.far.width > 0 && notes.near.width > 0 ? [networks.public] : [] },
+		...spans.flatMap(({ entrance, x }, i) => [
+			{ x: entrance, wordings: x - entrance > widthIn(firewall, HEADING) ? [firewall] : [] },
+			{ x, wordings: wordingsOf(stages[i]!, texts) }
+		]),
+		{ x: farX, wordings: notes.far.width > 0 ? [networks.private] : [] }
+	];
+	const layout: IngressLayout = {
+		width: frame.width,
+		height: frame.height + panel.height - frame.panel.height,
+		view,
+		frame,
+		panel,
+		stops,
+		gates,
+		labels: [
+			...placeHeadings(headings, frame),
+			...placeNotes(notes.near, left),
+			...placed.flatMap(({ labels }) => labels),
+			...placeNotes(notes.far, farX)
+		],
+		reason:
+			hasReason && links.hops.at(-1)?.endsAt !== 'gate'
+				? [labelAt(why, spans.at(-1)!.right + GAP.text, last.y + last.height / 2, STRONG, 'bad')]
+				: [],
+		small,
+		wire: ys.map((y) => `M${farX - 12} ${ys[0]}V${y}h8`).join(''),
+		dimmed: [],
+		...links
+	};
+	return still ? momentLayout(layout, still.moments[still.index]!) : layout;
 }
-
-export interface PlacedGate extends Box {
-	gate: FirewallGate;
-	lines: [chain: string, verdict: string];
-}
-
-export interface Label extends Point {
-	text: string;
-	kind: 'head' | 'note' | 'reason' | 'blocked';
-}
-
-export interface PlacedHop {
-	d: string;
-	/** SVG path of the reply, drawn in the same direction as the request, or '' if there was no reply. */
-	back: string;
-	end: Point;
-	/** Rotation of the arrowhead, in degrees. */
-	heading: number;
-}
-
-export const STOP = { height: 22, gap: 5, px: 12, inset: 8, afterIcon: 24 } as const;
-export const LINE = 14;
-export const NOTE_PX = 11.5;
-
-export const countText = ({ count }: Stop): string => (count > 0 ? `×${count}` : '');
-
-export const tagWidth = (tag: string): number => Math.ceil(textWidth(tag, NOTE_PX, 'sans', 600)) + 10;
 
 /**
- * Returns the width of a client, port or task box. Task boxes reserve space for a two-digit count, so the first
- * requests don't change the layout.
+ * Shares `room` px between the notes and the columns. Plain addresses only get what the columns leave. Rules and public
+ * addresses may cost a client its status, but no gate its words, and no task its name or count.
+ * @returns `lead` is the width of the notes before the first column, and `spare` the width that's left
  */
-export function stopWidth({ kind }: IngressStage, stop: Stop, label: string): number {
-	const counted = kind === 'tasks' ? 6 + 6.6 * Math.max(3, countText(stop).length) : 0;
-	const count = stop.tag ? tagWidth(stop.tag) : counted;
-	return Math.ceil((stop.task ? STOP.afterIcon : STOP.inset) + textWidth(label, STOP.px, 'mono') + count + STOP.inset);
+function fit(
+	view: IngressViewModel,
+	frame: Frame,
+	room: number,
+	texts: IngressTexts
+): { notes: NotePlan; plan: ColumnPlan; lead: number; spare: number } {
+	const clients = view.stages[0]?.kind === 'client' ? view.stages[0].stops : undefined;
+	const tries = notePlans(view, frame, texts).map((notes) => {
+		const near = notes.near.width && notes.near.width + GAP.text;
+		// A client whose row has no notes, such as the learner's laptop, shares their column.
+		const isShared = clients?.every(({ machine }) => !notes.near.lines.has(rowOf(frame, machine)!)) ?? false;
+		const lead = isShared ? 0 : near;
+		const own = room - lead - (notes.far.width && notes.far.width + GAP.wire);
+		const plan = planColumns(view, frame, { room: own, first: isShared ? near && near - GAP.edge : 0, texts });
+		return { notes, plan, lead, spare: own - plan.width };
+	});
+	const bare = tries.at(-1)!;
+	const isTopic = Object.values(view.access).some(({ cards }) =>
+		cards.some((card) => card.network === 'public' || rulesOf(card, texts).length > 0)
+	);
+	const hasGates = bare.plan.form.words === 'all' && bare.plan.columns.some(({ lead }) => lead > 0);
+	const keepsEnough = ({ form, isComplete }: ColumnPlan): boolean =>
+		isTopic
+			? form.words === 'all' || (form.words === 'some' && !hasGates)
+			: form.words === 'all' && form.naming === bare.plan.form.naming && isComplete === bare.plan.isComplete;
+	return tries.find(({ plan, spare }) => spare >= 0 && keepsEnough(plan)) ?? bare;
 }
 
-/** Returns a scale that maps a request count to a bar length, for boxes of the given width. */
-export function barScale({ stops }: IngressStage, width: number): (count: number) => number {
-	return scaleLinear([0, Math.max(1, max(stops, ({ count }) => count) ?? 0)], [0, width - 6]);
+/** A column's heading, with its wordings from longest to shortest. */
+interface Heading {
+	x: number;
+	wordings: string[];
 }
 
-/** Returns the client's name and the response's HTTP status, such as 'curl ← 200'. */
-export function clientLabel(flight: IngressRequest, texts: ClusterTexts['ingress']): string {
-	return `${texts.client(flight)}${flight.status > 0 ? ` ← ${flight.status}` : ''}`;
+function wordingsOf({ kind, name, port, rule, image }: IngressStage, texts: IngressTexts): string[] {
+	if (kind === 'client') return [];
+	const [title, note] =
+		kind === 'port'
+			? [texts.heads.port, texts.rules[rule]]
+			: [name, image ? texts.container(image) : port > 0 ? texts.onPort(port) : ''];
+	return [`${title} · ${note}`, kind === 'port' ? note : title, title].filter((_, i) => note !== '' || i === 2);
 }
 
-/** Returns a short reason for a request's failure, such as 'port closed' or 'srv2: ufw drops 4789'. */
-export function reasonOf({ path, failure }: IngressRequest, texts: ClusterTexts['ingress']): string {
-	const hop = path.at(-1)!;
-	if (!isBlocked(hop)) return failure ? texts.reasons[failure] : '';
-	const { machine, chain, action, protocol, port } = hop.firewall!;
-	return `${machine}: ${chain} ${texts.access.verdict(action, protocol === 'esp' ? 'ESP' : port)}`;
-}
-
-/** Returns true if the displayed request was blocked by the firewall in front of the given stage. */
-export function endsAtGate({ flight, stages }: IngressViewModel, stage: number): boolean {
-	const hop = flight?.path[stage - 1];
-	const { gate } = stages[stage]!.stops.find(({ isChosen }) => isChosen) ?? {};
-	return hop !== undefined && isBlocked(hop) && gate !== undefined && gate.action !== 'pass';
-}
-
-/** Returns the title and subtitle of a stage's column. */
-export function headOf(stage: IngressStage, texts: ClusterTexts['ingress']): [title: string, note: string] {
-	const { kind, name, port, rule, image } = stage;
-	if (kind === 'client') return [texts.heads.client, name];
-	if (kind === 'port') return [texts.heads.port, texts.rules[rule]];
-	return [name, image ? texts.container(image) : port > 0 ? texts.onPort(port) : ''];
-}
-
-/** Sorts a lane's stops for links, which only lead to the first: the one on the request's path, then those with traffic. */
-export function inLinkOrder(stops: readonly Stop[], { traffic }: IngressViewModel): Stop[] {
-	const rank = ({ key, isChosen }: Stop): number => (isChosen ? 0 : traffic.some(({ to }) => to === key) ? 1 : 2);
-	return stops.toSorted((a, b) => rank(a) - rank(b));
-}
-
-/**
- * Shortens `items` to `limit` entries, preserving their order. Items that match `isNeeded` are always kept, even beyond
- * the limit.
- */
-export function limitItems<Item>(items: readonly Item[], limit: number, isNeeded: (item: Item) => boolean): Item[] {
-	let spare = limit - items.filter(isNeeded).length;
-	return items.filter((item) => isNeeded(item) || spare-- > 0);
+/** Gives each heading the longest wording that ends before the next heading. */
+function placeHeadings(all: readonly Heading[], { headings: band }: Frame): Label[] {
+	const shown = band.height > 0 ? all.filter(({ wordings }) => wordings.length > 0) : [];
+	return shown.flatMap(({ x, wordings }, i) => {
+		const room = (shown[i + 1] ? shown[i + 1]!.x - GAP.edge * 2 : band.x + band.width) - x;
+		const text = wordings.find((one) => widthIn(one, HEADING) <= room);
+		return text ? labelAt(text, x, band.y + band.height / 2 - 1, HEADING, 'quiet') : [];
+	});
 }

@@ -2,7 +2,7 @@
 import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 import type { Moment, StillOf } from '../../../../core/view/moments/story.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import { clientLabel, type IngressLayout } from './ingress-layout.ts';
+import type { IngressLayout } from './ingress-layout.ts';
 
 /** Returns what to lay out for a story: its request alone, with room for a tag in each task that gets one. */
 export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts: ClusterTexts): IngressViewModel {
@@ -15,44 +15,39 @@ export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts:
 		...stage,
 		stops: stage.stops.map((stop) => ({
 			...stop,
+			...(stop.request && { request: { ...stop.request, status: 0 } }),
 			count: 0,
 			tag: stop.isChosen ? tagOf(view.flight?.path[i - 1]?.to?.taskId) : undefined
 		}))
 	}));
-	return { ...view, stages, traffic: [] };
+	return { ...view, stages, traffic: [], requests: 1 };
 }
 
 /** Returns the part of a story's layout that is known in `moment`, with everything dimmed that it isn't about. */
-export function momentLayout(
-	layout: IngressLayout,
-	{ stages }: IngressViewModel,
-	{ hop, tag, machines = [] }: Moment,
-	texts: ClusterTexts['ingress']
-): IngressLayout {
+export function momentLayout(layout: IngressLayout, { hop, tag, machines = [] }: Moment): IngressLayout {
 	/** The last stage that the request has reached, and the one in which the routing mesh is choosing a task. */
 	const reached = hop ? hop.index + 1 : Infinity;
 	const choosing = tag ? reached + 1 : -1;
 	const stops = layout.stops.map((place) => {
-		const { stop } = place;
-		const stage = stages.findIndex((one) => one.stops.includes(stop));
+		const { stop, stage } = place;
 		const isChosen = stop.isChosen && (stage <= reached || stage === choosing);
 		return {
 			...place,
-			stop: { ...stop, isChosen, tag: stage === choosing ? stop.tag : undefined },
-			label:
-				hop && stop.request
-					? place.label.replace(clientLabel(stop.request, texts), texts.client(stop.request))
-					: place.label,
+			stop: { ...stop, isChosen },
+			tag: stage === choosing ? place.tag : undefined,
 			isDimmed: !isChosen && stage !== choosing
 		};
 	});
 	const isNamed = (machine: string): boolean =>
 		machines.includes(machine) || stops.some(({ stop }) => stop.isChosen && stop.machine === machine);
+	const dimmed = layout.frame.rows.map(({ node }) => node.mark.machine).filter((machine) => !isNamed(machine));
+	if (!hop) return { ...layout, stops, dimmed };
 	return {
 		...layout,
 		stops,
-		lanes: layout.lanes.map((lane) => ({ ...lane, isDimmed: lane.mark !== undefined && !isNamed(lane.mark.machine) })),
-		labels: layout.labels.filter(({ kind }) => !hop || kind !== 'reason'),
-		hops: hop ? layout.hops.slice(0, reached).map((one) => ({ ...one, back: '' })) : layout.hops
+		dimmed,
+		panel: { ...layout.panel, outcome: [] },
+		reason: [],
+		hops: layout.hops.slice(0, reached).map((one) => ({ ...one, isAnswered: false, hasFailed: false }))
 	};
 }

@@ -1,0 +1,232 @@
+// Lays out a request's stages as columns across the machines' rows: its client, a port, and the tasks behind it.
+import { max, sum } from 'd3';
+import { groupBy } from '../../../../core/view/group-by.ts';
+import type { FirewallGate } from '../../../../core/view/ingress/access.ts';
+import type { IngressStage, IngressViewModel, Stop } from '../../../../core/view/ingress/ingress.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import type { Box } from '../layout/boxes.ts';
+import { labelAt, mono, sans, widthIn, type Label } from '../layout/labels.ts';
+import { rowOf, type Frame, type FrameRow } from '../rows/frame.ts';
+
+export type IngressTexts = ClusterTexts['ingress'];
+
+/** How much the columns say. */
+interface Form {
+	/** What a task's box says. A 'cell' says nothing. */
+	naming: 'name' | 'short' | 'slot' | 'cell';
+	/** True if boxes have their counts, or a story's tag. */
+	hasCounts: boolean;
+	/** With 'some', a gate is a bar and a client has no status. With 'none', a client is a dot. */
+	words: 'all' | 'some' | 'none';
+	/** The least gap between two columns, in px. */
+	gap: number;
+}
+
+/** From roomiest to densest. */
+const FORMS: readonly Form[] = [
+	{ naming: 'name', hasCounts: true, words: 'all', gap: 36 },
+	{ naming: 'short', hasCounts: true, words: 'all', gap: 26 },
+	{ naming: 'short', hasCounts: true, words: 'some', gap: 22 },
+	{ naming: 'short', hasCounts: true, words: 'none', gap: 16 },
+	{ naming: 'short', hasCounts: false, words: 'none', gap: 11 },
+	{ naming: 'slot', hasCounts: true, words: 'none', gap: 16 },
+	{ naming: 'slot', hasCounts: false, words: 'none', gap: 11 },
+	{ naming: 'cell', hasCounts: false, words: 'none', gap: 9 }
+];
+
+export interface Column {
+	stage: IngressStage;
+	/** The stops in each row, with the one on the request's path first if they don't all fit above each other. */
+	stops: Map<FrameRow, Stop[]>;
+	/** The width of one box, and the number of boxes side by side. */
+	box: number;
+	across: number;
+	/** The width of the boxes, with the number of those that don't fit. */
+	width: number;
+	/** The room for the firewall, to the left of `width`. */
+	lead: number;
+	hasCounts: boolean;
+}
+
+export interface ColumnPlan {
+	form: Form;
+	columns: Column[];
+	/** The width of all columns with their least gaps. */
+	width: number;
+	/** True if every task has a box. */
+	isComplete: boolean;
+}
+
+export interface PlacedStop extends Box {
+	stop: Stop;
+	/** The index of the stop's stage. */
+	stage: number;
+	kind: IngressStage['kind'];
+	/** The stop's name, followed by its count. */
+	labels: Label[];
+	tag?: (Box & { label: Label }) | undefined;
+	isDimmed?: boolean;
+}
+
+export interface PlacedGate extends Box {
+	gate: FirewallGate;
+	labels: Label[];
+}
+
+export const NAME = mono(11);
+export const NOTE = sans(11);
+export const STRONG = sans(11, 600);
+export const LINE = 13;
+const BOX = { height: 20, gap: 3, inset: 5, afterBar: 8, cell: 10 };
+const GATE = { height: 30, bar: 5, gap: 10 };
+const MAX_ACROSS = 8;
+
+const heightIn = (row: Box): number => Math.min(BOX.height, row.height - 2);
+const linesIn = (row: Box): number => Math.floor((row.height - 2 + BOX.gap) / (heightIn(row) + BOX.gap));
+const countOf = ({ count }: Stop): string => (count > 0 ? `×${count}` : '');
+const tagWidth = (tag: string): number => widthIn(tag, STRONG) + 8;
+
+function nameOf({ name, task, request }: Stop, kind: IngressStage['kind'], form: Form, texts: IngressTexts): string {
+	if (request) return { all: texts.reply(request), some: texts.client(request), none: '' }[form.words];
+	if (kind === 'port' || form.naming === 'name') return name;
+	if (form.naming === 'short') return task?.shortName ?? name;
+	return form.naming === 'slot' && task?.slot ? `#${task.slot}` : '';
+}
+
+/** Returns a gate's chain and verdict, as far as its row has room for them. */
+function gateLines({ chain, action, port }: FirewallGate, row: Box, form: Form, texts: IngressTexts): string[] {
+	if (form.words !== 'all') return [];
+	return [chain || 'INPUT', texts.access.verdict(action, port)].slice(row.height < GATE.height ? 1 : 0);
+}
+
+/**
+ * Returns the columns for `room` px. Tasks keep their names if at least the one on the request's path can.
+ * @param first the least width of the first column
+ */
+export function planColumns(
+	view: IngressViewModel,
+	frame: Frame,
+	{ room, first, texts }: { room: number; first: number; texts: IngressTexts }
+): ColumnPlan {
+	const lines = linesIn(frame.rows[0]!);
+	const targets = new Set(view.traffic.map(({ to }) => to));
+	const rank = ({ key, isChosen }: Stop): number => (isChosen ? 0 : targets.has(key) ? 1 : 2);
+	const grouped = view.stages.map(({ stops }) =>
+		[...groupBy(stops, ({ machine }) => machine)].flatMap(([machine, own]): [FrameRow, Stop[]][] => {
+			const row = rowOf(frame, machine);
+			return row ? [[row, own.length > lines ? own.toSorted((a, b) => rank(a) - rank(b)) : own]] : [];
+		})
+	);
+	const fullest = grouped.map((rows) => max(rows, ([, own]) => own.length) ?? 0);
+
+	const planFor = (form: Form, mostAcross: number): ColumnPlan => {
+		const columns = view.stages.map((stage, i): Column => {
+			const across = Math.min(Math.ceil(fullest[i]! / lines), mostAcross);
+			const stops = grouped[i]!.flatMap(([, own]) => own.slice(0, across * lines));
+			// The ports' counts only say something if requests came in through several of them.
+			const counted = stops.filter(({ count }) => count > 0).length;
+			const hasCounts = form.hasCounts && (stage.kind === 'tasks' || counted > 1);
+			// In a roomy form, a task has room for a count from the start, so the first requests move nothing.
+			const least = form.words === 'all' && stage.kind === 'tasks' ? '×00' : '';
+			const widthOf = (stop: Stop): number => {
+				const name = widthIn(nameOf(stop, stage.kind, form, texts), NAME);
+				const count = Math.max(widthIn(least, NAME), widthIn(countOf(stop), NAME));
+				const extra = !hasCounts ? 0 : stop.tag ? tagWidth(stop.tag) : count && count + BOX.inset;
+				return name + extra > 0
+					? name + extra + BOX.inset + (stage.kind === 'port' ? BOX.inset : BOX.afterBar)
+					: BOX.cell;
+			};
+			const box = max(stops, widthOf) ?? 0;
+			const hidden = fullest[i]! - across * lines;
+			const more = hidden > 0 && form.naming !== 'cell' ? widthIn(`+${hidden}`, NOTE) + BOX.gap : 0;
+			const words = stops.flatMap(({ gate }) => (gate ? gateLines(gate, frame.rows[0]!, form, texts) : []));
+			const gate = max(words, (text) => widthIn(text, STRONG) + 2 * BOX.inset) ?? GATE.bar;
+			return {
+				stage,
+				stops: new Map(grouped[i]),
+				box,
+				across,
+				width: Math.max(i === 0 ? first : 0, across * (box + BOX.gap) - BOX.gap + more),
+				lead: stops.some((stop) => stop.gate) ? gate + (form.words === 'none' ? BOX.gap : GATE.gap) : 0,
+				hasCounts
+			};
+		});
+		return {
+			form,
+			columns,
+			width: sum(columns, ({ lead, width }) => lead + width) + Math.max(0, columns.length - 1) * form.gap,
+			isComplete: columns.every(({ across }, i) => across * lines >= fullest[i]!)
+		};
+	};
+
+	const fits = ({ width }: ColumnPlan): boolean => width <= room;
+	const complete = FORMS.filter(({ naming }) => naming === 'name' || naming === 'short')
+		.map((form) => planFor(form, MAX_ACROSS))
+		.find((plan) => plan.isComplete && fits(plan));
+	if (complete) return complete;
+	const form = FORMS.find((one) => fits(planFor(one, 1))) ?? FORMS.at(-1)!;
+	let across = MAX_ACROSS;
+	while (across > 1 && !fits(planFor(form, across))) across--;
+	return planFor(form, across);
+}
+
+/** Places the boxes of the column `index`, whose left edge is at `x`. `labels` says what has no box. */
+export function placeColumn(
+	{ form, columns }: ColumnPlan,
+	index: number,
+	x: number,
+	{ rows }: Frame,
+	texts: IngressTexts
+): { stops: PlacedStop[]; gates: PlacedGate[]; labels: Label[] } {
+	const { stage, stops, box, across, width, lead, hasCounts } = columns[index]!;
+	const { kind } = stage;
+	const placed: ReturnType<typeof placeColumn> = { stops: [], gates: [], labels: [] };
+	for (const row of rows) {
+		const all = stops.get(row) ?? [];
+		const lines = linesIn(row);
+		const height = box === BOX.cell ? BOX.cell : heightIn(row);
+		const middle = row.y + row.height / 2;
+		const top = middle - (Math.min(lines, all.length) * (height + BOX.gap) - BOX.gap) / 2;
+		for (const [i, stop] of all.slice(0, lines * across).entries()) {
+			const at = { x: x + Math.floor(i / lines) * (box + BOX.gap), y: top + (i % lines) * (height + BOX.gap) };
+			const [y, right] = [at.y + height / 2, at.x + box];
+			const count = hasCounts && !stop.tag ? countOf(stop) : '';
+			const inset = kind === 'tasks' ? BOX.afterBar : BOX.inset + Number(kind === 'client');
+			const labels = [
+				labelAt(nameOf(stop, kind, form, texts), at.x + inset, y, NAME, 'inherit'),
+				labelAt(count, right - BOX.inset - widthIn(count, NAME), y, mono(11, 500), 'inherit')
+			].filter(({ text }) => text !== '');
+			const tag = hasCounts && stop.tag ? tagAt(stop.tag, right - 1, at.y + 1, height - 2) : undefined;
+			placed.stops.push({ stop, stage: index, kind, labels, tag, ...at, width: box, height });
+		}
+		const hidden = all.length - lines * across;
+		const isEmpty = all.length === 0 && stage.isService && row.node.mark.nodeId !== '';
+		const note = isEmpty
+			? labelAt(texts.noTask, x + 2, middle, NOTE, 'quiet')
+			: labelAt(`+${hidden}`, x + across * (box + BOX.gap), middle, NOTE, 'quiet');
+		if ((isEmpty || hidden > 0) && note.x + note.width <= x + width) placed.labels.push(note);
+
+		const gate = all[0]?.gate;
+		if (!gate) continue;
+		const words = gateLines(gate, row, form, texts);
+		const size = {
+			width: words.length > 0 ? lead - GATE.gap : GATE.bar,
+			height: Math.min(GATE.height, row.height - 2)
+		};
+		const labels = words.map((text, i) => {
+			const isVerdict = i === words.length - 1;
+			const font = isVerdict ? STRONG : NOTE;
+			const left = x - lead + (size.width - widthIn(text, font)) / 2;
+			const tone = isVerdict && gate.action !== 'pass' ? 'bad' : 'ink';
+			return labelAt(text, left, middle + (i - (words.length - 1) / 2) * LINE, font, tone);
+		});
+		placed.gates.push({ gate, labels, x: x - lead, y: middle - size.height / 2, ...size });
+	}
+	return placed;
+}
+
+function tagAt(text: string, right: number, y: number, height: number): PlacedStop['tag'] {
+	const width = tagWidth(text);
+	const x = right - width;
+	return { x, y, width, height, label: labelAt(text, x + 4, y + height / 2, STRONG, 'inherit') };
+}

@@ -1,0 +1,132 @@
+// Routes the shown request, and the earlier ones, between the columns of the Ingress diagram.
+import { least, max, scaleLinear } from 'd3';
+import { isBlocked, isLost } from '../../../../core/view/ingress/access.ts';
+import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
+import type { Box } from '../layout/boxes.ts';
+import { curved } from '../layout/paths.ts';
+import type { Point } from '../motion.ts';
+import { rowOf, type Frame } from '../rows/frame.ts';
+import type { PlacedStop } from './columns.ts';
+
+export interface Link {
+	d: string;
+	/** The tip of the arrow, or the centre of the cross. */
+	end: Point;
+	hasFailed: boolean;
+	/** What the link ends at. 'edge' is the edge of a machine that the request didn't get into, or out of. */
+	endsAt: 'stop' | 'gate' | 'edge' | 'split';
+}
+
+export interface PlacedHop extends Link {
+	isAnswered: boolean;
+	/** True if a firewall has stopped the request at a machine's edge. */
+	hasWall: boolean;
+}
+
+/** The x of a column's firewall, of its boxes, and of its right edge. */
+export interface Span {
+	entrance: number;
+	x: number;
+	right: number;
+}
+
+interface Course {
+	hasFailed: boolean;
+	/** The machine at whose edge the request is lost, if it is. */
+	lostAt?: string | undefined;
+	/** True if the request may have got no further than a split. */
+	isSilent: boolean;
+	/** Moves the link down, to keep it apart from another between the same stops. */
+	shift?: number;
+}
+
+/** The radius of a failure's cross. */
+export const CROSS = 6;
+/** With more links than this, earlier requests aren't drawn, because they'd hide the shown one. */
+const MAX_TRAFFIC = 30;
+/** The straight end of a link, for its arrow. It also keeps a link in the gutter clear of the splits' lines. */
+const RUN_IN = 10;
+
+const middleOf = ({ y, height }: Box): number => y + height / 2;
+
+export function placeLinks(
+	{ flight, traffic }: IngressViewModel,
+	frame: Frame,
+	stops: readonly PlacedStop[],
+	spans: readonly Span[]
+): { hops: PlacedHop[]; traffic: (Link & { width: number })[] } {
+	/** @param to undefined if the request has found no receiver. It then ends before the next column. */
+	function link(
+		from: PlacedStop,
+		to: PlacedStop | undefined,
+		{ hasFailed, lostAt, isSilent, shift = 0 }: Course
+	): Link {
+		const [own, next] = [spans[from.stage]!, spans[from.stage + 1]!];
+		const [source, target] = [from, to ?? from].map(({ stop }) => rowOf(frame, stop.machine));
+		const gate = to?.stop.gate;
+		const endsAt = hasFailed && gate && gate.action !== 'pass' ? 'gate' : 'stop';
+		const end = {
+			x: (endsAt === 'gate' ? next.entrance : next.x) - (hasFailed ? CROSS + 1 : 2),
+			y: middleOf(to ?? from) + shift
+		};
+		// A link leaves below its box if that has others to its right.
+		const isBoxedIn = from.stage > 0 && own.right > from.x + from.width;
+		const start = { x: from.x + from.width, y: isBoxedIn ? from.y + from.height + 1 : middleOf(from) + shift };
+
+		if (!source) {
+			// A client outside the cluster reaches the machine's left edge, and its link goes on after the machine's name.
+			const { panel, headings } = frame;
+			const isOutside = lostAt !== undefined && endsAt !== 'gate';
+			const edge = { x: headings.x, y: end.y };
+			const outer = curved([start, { ...start, x: panel.x + panel.width }, { ...edge, x: edge.x - RUN_IN }, edge])!;
+			if (isOutside || !target) return { d: outer, end: edge, hasFailed, endsAt: 'edge' };
+			return { d: `${outer}M${Math.min(own.right, end.x)} ${end.y}H${end.x}`, end, hasFailed, endsAt };
+		}
+
+		const between = frame.splits.filter((one) => (middleOf(one) - start.y) * (middleOf(one) - end.y) < 0);
+		const split = isSilent ? least(between, (one) => Math.abs(middleOf(one) - start.y)) : undefined;
+		const wall = source !== target && endsAt !== 'gate' && lostAt !== undefined ? rowOf(frame, lostAt) : undefined;
+		if (split ?? wall) {
+			const isTop = end.y > start.y !== (wall === source);
+			const y = split ? middleOf(split) : wall!.y + (isTop ? 0 : wall!.height);
+			const x = (own.right + next.entrance) / 2;
+			const d = `M${start.x} ${start.y}H${own.right}Q${x} ${start.y} ${x} ${y}`;
+			return { d, end: { x, y }, hasFailed, endsAt: split ? 'split' : 'edge' };
+		}
+		const turn = Math.min(end.x, Math.max(own.right + 2, next.entrance - RUN_IN));
+		const d = curved([start, { ...start, x: Math.min(own.right, turn) }, { ...end, x: turn }, end])!;
+		return { d, end, hasFailed, endsAt };
+	}
+
+	const chosen = spans.map((_, i) => stops.find(({ stage, stop }) => stage === i && stop.isChosen));
+	const hops = (flight?.path ?? []).flatMap((hop, i, { length }): PlacedHop[] => {
+		if (!chosen[i]) return [];
+		const { isAnswered, failure, firewall, to } = hop;
+		const placed = link(chosen[i], chosen[i + 1], {
+			hasFailed: flight!.failure !== undefined && i === length - 1,
+			lostAt: isBlocked(hop) ? firewall!.machine : isLost(hop) ? to?.machine : undefined,
+			isSilent: !isAnswered && (isLost(hop) || failure === undefined || failure === 'no answer')
+		});
+		return [{ ...placed, isAnswered, hasWall: placed.endsAt === 'edge' && isBlocked(hop) }];
+	});
+
+	const byKey = new Map(stops.map((one) => [one.stop.key, one]));
+	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.2, 2.2]);
+	const earlier = (traffic.length <= MAX_TRAFFIC ? traffic : []).flatMap(
+		({ count, failures, isLost: lost, ...keys }) => {
+			const [from, to] = [byKey.get(keys.from), byKey.get(keys.to)];
+			// A link to a box further right would run along the others. That box's count shows its requests.
+			if (!from || !to || to.x > spans[to.stage]!.x || (from.stop.isChosen && to.stop.isChosen)) return [];
+			const isGated = to.stop.gate !== undefined && to.stop.gate.action !== 'pass';
+			const shift = count > 0 && failures > 0 ? 4 : 0;
+			const failed = { hasFailed: true, lostAt: lost ? to.stop.machine : undefined, isSilent: true, shift };
+			return [
+				...(count > 0 && !isGated
+					? [{ ...link(from, to, { hasFailed: false, isSilent: false, shift: -shift }), width: widthOf(count) }]
+					: []),
+				...(failures > 0 ? [{ ...link(from, to, failed), width: 1.6 }] : [])
+			];
+		}
+	);
+	return { hops, traffic: earlier };
+}
