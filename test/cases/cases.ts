@@ -474,7 +474,12 @@ export const CASES: readonly Case[] = [
 		diagrams: ['raft', 'replicas'],
 		build: lostQuorum
 	},
-	{ name: 'five-managers', about: 'five on the ring, messages of every kind', diagrams: ['raft'], build: fiveManagers },
+	{
+		name: 'five-managers',
+		about: 'five managers, and messages of every kind',
+		diagrams: ['raft'],
+		build: fiveManagers
+	},
 	{ name: 'overwritten', about: 'what a leader wrote alone is struck through', diagrams: ['raft'], build: overwritten },
 	{ name: 'bare-machines', about: 'no swarm yet', diagrams: ['replicas', 'raft', 'ingress'], build: bareMachines },
 	{ name: 'two-pis', about: 'one manager, one worker', diagrams: ['replicas', 'raft', 'ingress'], build: twoPis },

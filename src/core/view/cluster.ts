@@ -17,6 +17,7 @@ import { applyStoreChange, storeOf, type StoreView } from './reducers/stores.ts'
 import { reduceVersions, type KnownVersions } from './reducers/versions.ts';
 import { reduceVisits, type VisitorsView } from './reducers/visitors.ts';
 import { reduceVolume, recordVolumeUser } from './reducers/volumes.ts';
+import { noExchanges, reduceExchanges } from './reducers/exchanges.ts';
 
 /**
  * A trace event. `isHistory` marks commands, faults and requests that came from a lesson's test or an incident's setup,
@@ -96,6 +97,8 @@ export class ClusterView {
 	readonly nodeStateAt = new Map<string, number>();
 	/** Messages between managers, oldest first. */
 	messages: MessageView[] = [];
+	/** The managers' latest elections and changes. */
+	readonly exchanges = noExchanges();
 	/** For each machine, the periods in which it was the leader or was down. */
 	readonly lifelines: Lifelines = new Map();
 	private readonly versions: KnownVersions = new Map();
@@ -107,11 +110,14 @@ export class ClusterView {
 	private readonly lastSeq = new Map<MarkKey, number>();
 	/** Incremented for every event that may affect a diagram. */
 	version = 0;
+	/** Like `version`, but without the messages and timers of Raft, which are most events in a quiet swarm. */
+	changes = 0;
 
 	apply(event: SeenEvent): void {
 		if (this.rollouts) reduceRollouts(this.rollouts, event, this);
 		if (event.type === 'life') return;
 		this.version++;
+		if (event.type !== 'net.send' && event.type !== 'net.recv' && event.type !== 'raft.timer') this.changes++;
 		reduceEffects(this.commands, event);
 		reduceImages(this.images, event);
 		reducePlacements(this.placements, event);
@@ -131,6 +137,7 @@ export class ClusterView {
 		if (mark) this.lastSeq.set(mark, event.seq);
 		this.faults = reduceFaults(this.faults, event);
 		reduceLifelines(this.lifelines, event);
+		reduceExchanges(this.exchanges, event, this);
 		switch (event.type) {
 			case 'net.send':
 			case 'net.recv':

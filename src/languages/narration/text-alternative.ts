@@ -14,6 +14,7 @@ import {
 	volumeTables
 } from './replicas-details.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
+import { scriptsOf } from './raft-script.ts';
 
 /** A diagram's text alternative: a summary and tables, built from the same view model as the diagram. */
 export interface TextAlternative {
@@ -35,7 +36,7 @@ export interface TextRow {
 	seq: number | undefined;
 }
 
-export function raftText(view: RaftViewModel, language: Language): TextAlternative {
+export function raftText(view: RaftViewModel, language: Language, now = 0): TextAlternative {
 	const texts = CLUSTER_TEXTS[language].raft;
 	const { table } = texts;
 	const tables: TextTable[] = [];
@@ -96,7 +97,20 @@ export function raftText(view: RaftViewModel, language: Language): TextAlternati
 			}))
 		});
 	}
-	return { sentence: texts.withLinks(texts.sentence(view), view), tables };
+	const said = scriptsOf(view, Math.max(view.now, now), CLUSTER_TEXTS[language]).flatMap(({ lines, seq }) =>
+		lines.map(({ machine, column, wordings }) => ({
+			key: `said ${machine} ${column}`,
+			cells: [machine, wordings[0]!],
+			seq
+		}))
+	);
+	if (said.length > 0) tables.push({ caption: table.exchange, head: table.exchangeHead, rows: said });
+	return { sentence: raftSentence(view, language), tables };
+}
+
+export function raftSentence(view: RaftViewModel, language: Language): string {
+	const texts = CLUSTER_TEXTS[language].raft;
+	return texts.withLinks(texts.sentence(view), view);
 }
 
 const isLogKnown = (view: RaftViewModel, machine: string): boolean =>

@@ -72,7 +72,7 @@ describe('Raft', () => {
 	it('says that nothing can be changed when two of three managers are down', () => {
 		const view = raft('lost-quorum');
 		expect(view.quorum).toMatchObject({ needed: 2, reachable: 1, holds: false });
-		expect(CLUSTER_TEXTS.en.raft.gauge(view.quorum)).toBe("2 managers needed, 1 reachable: the swarm can't be changed");
+		expect(CLUSTER_TEXTS.en.raft.panel.state(view.quorum)[0]).toBe('1 reachable: too few, so no changes');
 		expect(raftText(view, 'en').sentence).toBe(
 			"There's no leader at the moment. mgr1 and mgr2 can't be reached, and the swarm can't be changed until at least 2 of its 3 managers are back."
 		);

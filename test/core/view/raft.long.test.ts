@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { raftLayout } from '../../../src/app/cluster/diagrams/raft/raft-layout.ts';
-import { raftLinks } from '../../../src/app/cluster/diagrams/raft/raft-links.ts';
 import { raftView, type RaftViewModel } from '../../../src/core/view/raft/raft.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { raftText } from '../../../src/languages/narration/text-alternative.ts';
@@ -17,9 +16,9 @@ it('keeps a forwarded request in view, until something breaks', () => {
 	expect(viewOf(story.do('fault power off mgr1')).forwarded).toBeUndefined();
 });
 
-it("marks every link as lossy if Raft's messages are dropped", () => {
+it("says so if Raft's messages are dropped", () => {
 	const view = viewOf(Story.swarm(3, 0).do('fault drop raft 97%', 1));
-	const layout = raftLayout(view, 'focus', { width: 700, height: 316, texts: CLUSTER_TEXTS.en, hasLog: false });
-	expect(raftLinks(view, layout, false).links.map(({ trouble }) => trouble?.text)).toEqual(['−97%', '−97%', '−97%']);
+	const { panel } = raftLayout(view, { width: 974, height: 316, texts: CLUSTER_TEXTS.en, now: view.now, fills: true });
+	expect(panel.labels.map(({ text }) => text).join(' ')).toContain('losing 97% of');
 	expect(raftText(view, 'en').sentence).toContain('97% of');
 });

@@ -148,7 +148,7 @@ test('managers that are running but have no leader can’t change the swarm yet'
 	story.do('fault start mgr1', 20).do('fault partition mgr1 | mgr2 | mgr3', 120).do('fault heal', 1);
 	const { quorum } = raftView(story.world.view, shapeOf);
 	expect(quorum).toMatchObject({ holds: true, hasLeader: false });
-	expect(CLUSTER_TEXTS.en.raft.gauge(quorum)).toBe('2 managers needed, 3 running, but no leader yet');
+	expect(CLUSTER_TEXTS.en.raft.panel.state(quorum)[0]).toBe('3 running, but no leader yet');
 });
 
 test('a lost election is attributed to the votes, not to a repaired fault', () => {

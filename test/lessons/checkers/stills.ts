@@ -1,16 +1,8 @@
 // Lays out the Raft and Ingress stills of a story. No label may overlap another or leave the picture, each mark must
 // touch the object that it names, and nothing may move from one moment to the next.
 import { isDeepStrictEqual } from 'node:util';
-import { boxAround, overlap, type Box, type Extent } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
-import { textWidth } from '../../../src/app/cluster/diagrams/layout/text.ts';
-import type { Point } from '../../../src/app/cluster/diagrams/motion.ts';
-import { BEFORE_CUT } from '../../../src/app/cluster/diagrams/raft/still-arcs.ts';
-import {
-	raftStillLayout,
-	RIM,
-	TAIL,
-	type RaftStillLayout
-} from '../../../src/app/cluster/diagrams/raft/still-layout.ts';
+import type { Extent } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
+import { raftLayout } from '../../../src/app/cluster/diagrams/raft/raft-layout.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { ingressView, requestKey } from '../../../src/core/view/ingress/ingress.ts';
@@ -18,16 +10,15 @@ import { isLost, type Moment, type StillOf } from '../../../src/core/view/moment
 import { raftView, type RaftViewModel } from '../../../src/core/view/raft/raft.ts';
 import type { ClusterTexts } from '../../../src/languages/en/cluster.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
+import { raftProblems } from '../../app/cluster/diagrams/raft-problems.ts';
 import { checkIngress } from './ingress-stills.ts';
 
-/** The stage on a laptop, with and without small diagrams beside it, and on a phone. */
+/** The stage on a laptop, with and without the editor beside it, and on a phone. */
 const SPACES: readonly Extent[] = [
-	{ width: 1040, height: 340 },
-	{ width: 680, height: 240 },
+	{ width: 974, height: 316 },
+	{ width: 574, height: 316 },
 	{ width: 390, height: 170 }
 ];
-
-type Named = Box & { name: string };
 
 /** One laid-out still. `places` must be the same throughout the story. */
 interface Checked {
@@ -77,83 +68,34 @@ export function checkStills(
 	return result;
 }
 
-function crowding(boxes: readonly Named[], { width, height }: Extent): string[] {
-	return boxes.flatMap((box, i) => [
-		...(box.x < 0 || box.y < 0 || box.x + box.width > width + 0.5 || box.y + box.height > height + 0.5
-			? [`${box.name} leaves the picture`]
-			: []),
-		...boxes.slice(i + 1).flatMap((other) => (overlap(box, other) ? `${box.name} overlaps ${other.name}` : []))
-	]);
-}
-
-function raftBoxes({ machines, notes, cutLabel, sides, gauge, subject, radius }: RaftStillLayout): Named[] {
-	const shape = { width: 1.74 * (radius + RIM), height: 2 * (radius + RIM) - 1 };
-	const lines = gauge ? [...gauge.lines, ...gauge.notes] : [];
-	const gaugeWidth = Math.max(0, ...(gauge?.lines ?? []).map((line) => textWidth(line, 13, 'sans', 600)));
-	return [
-		...machines.flatMap((one) => [
-			{ name: one.name, ...boxAround(one, shape) },
-			{ name: `the role of ${one.name}`, ...one.label }
-		]),
-		...[...notes, cutLabel, subject].flatMap((label) => (label ? { ...label, name: label.lines.join(' ') } : [])),
-		...sides.map((side) => ({ ...side, name: side.text })),
-		...(gauge
-			? [
-					{
-						name: 'the gauge',
-						x: gauge.x,
-						y: gauge.y - 8 * lines.length,
-						width: gauge.textX + gaugeWidth,
-						height: 16 * lines.length
-					}
-				]
-			: [])
-	];
-}
-
 function checkRaft(still: StillOf<RaftViewModel>, space: Extent, texts: ClusterTexts): Checked {
-	const layout = raftStillLayout(still, space, texts);
-	const { machines, arcs, notes, cuts, radius, width, height } = layout;
-	const { arrows = [], tag, machines: named = [] } = still.moments[still.index]!;
+	const { arrows = [], tag, machines: named = [], statement, at } = still.moments[still.index]!;
 	const view = still.frames[still.index]!;
-	const boxes = raftBoxes(layout);
-	const problems = crowding(boxes, { width: space.width, height });
-	const placeOf = (name: string | undefined) => machines.find((one) => one.name === name);
-	const touches = (point: Point, name: string): boolean =>
-		Math.hypot(point.x - placeOf(name)!.x, point.y - placeOf(name)!.y) <= radius + RIM + 12;
+	const layout = raftLayout(view, { ...space, texts, now: at.t, still });
+	const { frame, exchanges, timers, labels } = layout;
+	const [ways, bubbles] = [exchanges.flatMap((one) => one.ways), exchanges.flatMap((one) => one.bubbles)];
+	const problems = raftProblems(layout);
 
-	const { statement } = still.moments[still.index]!;
 	const isHeal = 'event' in statement && statement.event.type === 'fault' && statement.event.text === 'heal';
-	if (isHeal && (view.partition || layout.cutLabel?.tone !== 'good')) problems.push("the repair doesn't show");
-	if (arcs.filter(({ arrow }) => arrow).length !== arrows.length) problems.push('a message is missing');
-	if (tag && !notes.some((note) => note.machine === named[0] && note.tone === 'tag'))
-		problems.push(`${tag} is missing`);
-	for (const { machine, x, y, width: across } of notes) {
-		const place = placeOf(machine)!;
-		const isBelow = Math.abs(x + across / 2 - place.x) < 1 && y - TAIL <= place.label.y + place.label.height;
-		if (!isBelow || place.isDimmed) problems.push(`the note of ${machine} doesn't point at it`);
-	}
-	for (const { arrow, way, fault } of arcs) {
-		if (!arrow) continue;
+	const isSaid = frame.headings.height === 0 || labels.some(({ text }) => text === texts.raft.exchange.repaired);
+	if (isHeal && (frame.splits.length > 0 || !isSaid)) problems.push("the repair doesn't show");
+	if (tag && !bubbles.some(({ machine }) => machine === named[0])) problems.push(`${tag} is missing`);
+	for (const arrow of arrows) {
 		const { kind, from, to } = arrow;
-		const [name, end] = [`${kind} from ${from} to ${to}`, way.at(-1)!];
-		const [sender, receiver] = [from, to].map((one) => view.managers.find(({ machine }) => machine === one));
-		if (!touches(way[0]!, from)) problems.push(`${name} doesn't start at its sender`);
-		if (!isLost(arrow) && !touches(end, to)) problems.push(`${name} doesn't arrive`);
-		if (cuts.some(({ x, isRepaired }) => !isRepaired && (x - way[0]!.x) * (x - end.x) < 0))
-			problems.push(`${name} crosses the partition`);
-		const isAtFault =
-			sender?.role === 'stopped'
-				? touches(end, from)
-				: sender?.side !== receiver?.side
-					? cuts.some(({ x }) => Math.abs(x - end.x) <= BEFORE_CUT + 1)
-					: receiver?.role !== 'stopped' || touches(end, to);
-		if (isLost(arrow) && !(fault && isAtFault)) problems.push(`${name} doesn't stop at the fault`);
-		const others = boxes.filter((box) => box.name !== from && box.name !== to);
-		for (const box of others.filter((one) =>
-			way.some((point) => overlap(boxAround(point, { width: 3, height: 3 }), one))
-		))
-			problems.push(`${name} strikes out ${box.name}`);
+		const isDrawn =
+			kind === 'no heartbeat'
+				? timers.bars.some(({ machine, beat, endsAt }) => machine === to && !beat && endsAt === at.t)
+				: kind === 'heartbeat'
+					? timers.bars.some(({ machine, beat }) => machine === to && beat)
+					: ways.some(
+							({ message }) =>
+								message.from.machine === from &&
+								message.to.machine === to &&
+								(message.look === 'lost') === isLost(arrow)
+						);
+		if (!isDrawn) problems.push(`${kind} from ${from} to ${to} is missing`);
 	}
-	return { problems, places: [width, height, radius, machines.map(({ name, x, y }) => [name, x, y])] };
+	// Only a split moves rows, and only up or down.
+	const rows = frame.rows.map(({ x, width, height }) => [x, width, height].join());
+	return { problems, places: [layout.width, frame.height, ...new Set(rows)] };
 }

@@ -36,7 +36,7 @@ function layoutsOf({ view, sim: { now } }: World, space: Extent, language: Langu
 	const map = arrange(appView(view), room, new Map(), texts);
 	return {
 		replicas: replicasLayout([scene], { ...space, texts })(scene),
-		raft: raftLayout(raftView(view, shapeOf), 'phone', { ...space, texts, hasLog: false }),
+		raft: raftLayout(raftView(view, shapeOf), { ...space, texts, now }),
 		ingress: ingressLayout(ingressView(view, shapeOf), { ...space, texts }),
 		app: { width: map.width, height: map.height + BELOW_MAP },
 		rollout: { width: space.width, height: chart?.height ?? 0 }

@@ -1,4 +1,4 @@
-import { easeCubicIn, easeCubicInOut, easeCubicOut, interpolateNumber, line } from 'd3';
+import { easeCubicIn, easeCubicInOut, easeCubicOut, interpolateNumber } from 'd3';
 import { tween } from './tween.ts';
 
 /** Animation durations, in real ms. `mark` matches the CSS variable --t-mark. */
@@ -100,48 +100,6 @@ export function draw(
 			element.removeAttribute('stroke-dashoffset');
 		}
 	});
-}
-
-interface VerticalLine {
-	moves: boolean;
-	x: number;
-	y1: number;
-	y2: number;
-}
-
-/**
- * Svelte action that extends a vertical line downwards. It animates the path itself, so it also works for dashed lines.
- */
-export function drawDown(element: SVGElement, options: VerticalLine) {
-	let { x, y1, y2 } = options;
-	let share = options.moves ? 0 : 1;
-	const put = (): void =>
-		element.setAttribute(
-			'd',
-			line()([
-				[x, y1],
-				[x, interpolateNumber(y1, y2)(share)]
-			])!
-		);
-	put();
-	let stop = (): void => {};
-	if (options.moves) {
-		stop = tween({
-			ms: TIMES.cut,
-			ease: EASE.out,
-			step(t) {
-				share = t;
-				put();
-			}
-		});
-	}
-	return {
-		update(next: VerticalLine) {
-			({ x, y1, y2 } = next);
-			put();
-		},
-		destroy: stop
-	};
 }
 
 /**

@@ -19,7 +19,7 @@
 	/** Diagrams use their phone layout below this width, in px. */
 	const NARROW = 480;
 	/** The largest space that the diagrams fill by themselves, in px. A larger one is zoomed. */
-	const FILLED = { usual: { width: 1300, height: 500 }, raftStill: { width: 900, height: 340 } };
+	const FILLED = { width: 1300, height: 500 };
 
 	let { scene, language, rate, asText, size }: Props = $props();
 	const outer = untrack(() => new Size(size?.width, size?.height));
@@ -34,8 +34,7 @@
 	let source = $derived({ cluster, version });
 	let speed = $derived(scene.speed * rate);
 	let Diagram = $derived(diagramComponent(diagram));
-	let filled = $derived(still && diagram === 'raft' ? FILLED.raftStill : FILLED.usual);
-	let zoom = $derived(asText ? 1 : Math.max(1, Math.min(outer.width / filled.width, outer.height / filled.height)));
+	let zoom = $derived(asText ? 1 : Math.max(1, Math.min(outer.width / FILLED.width, outer.height / FILLED.height)));
 	/** Shrinks a diagram that's too tall even in its densest form. */
 	let scale = $derived(asText || content.height <= place.height ? 1 : place.height / content.height);
 	const ignore = (): void => {};

@@ -3,7 +3,7 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { DIAGRAMS } from '../diagrams/diagram-table.ts';
-import { IMAGES, RAFT_DETAILS } from '../diagrams/lazy.ts';
+import { IMAGES } from '../diagrams/lazy.ts';
 import type { Shot } from './film.ts';
 
 /** Loads the diagrams and texts that Screen.svelte needs for a film, so that no shot has to wait for them. */
@@ -14,7 +14,6 @@ export async function loadFilm(
 	const names = new Set<DiagramName>(shots.map(({ diagram }) => diagram));
 	const needed: Lazy<object>[] = [LAZY_CLUSTER_TEXTS[language]];
 	for (const name of names) if (DIAGRAMS[name].parts instanceof Lazy) needed.push(DIAGRAMS[name].parts);
-	if (names.has('raft')) needed.push(RAFT_DETAILS);
 	if (shots.some(({ show }) => show?.includes('images'))) needed.push(IMAGES);
 	await Promise.all(needed.map((part) => part.request()));
 }

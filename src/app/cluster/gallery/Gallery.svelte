@@ -5,6 +5,7 @@
 <script lang="ts">
 	import { CASES, viewOf, type Case } from '../../../../test/cases/cases.ts';
 	import { LARGE_CASES } from '../../../../test/cases/large.ts';
+	import { MANAGER_CASES } from '../../../../test/cases/managers.ts';
 	import { LANGUAGES, preferredLanguage } from '../../../core/locale/languages.ts';
 	import { diagramComponent } from '../diagrams/diagram.ts';
 
@@ -23,7 +24,7 @@
 	let upTo = $state<number | undefined>();
 	const only = query.get('case');
 	const onlyDiagram = query.get('diagram');
-	const shown = [...CASES, ...LARGE_CASES].filter(({ name }) => !only || name === only);
+	const shown = [...CASES, ...MANAGER_CASES, ...LARGE_CASES].filter(({ name }) => !only || name === only);
 	const built = new Map(shown.map((one) => [one.name, one.build()]));
 
 	$effect(() => {

@@ -1,7 +1,7 @@
 import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { DIAGRAMS } from '../../cluster/diagrams/diagram-table.ts';
-import { IMAGES, RAFT_DETAILS, TEXT_VIEW } from '../../cluster/diagrams/lazy.ts';
+import { IMAGES, TEXT_VIEW } from '../../cluster/diagrams/lazy.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
@@ -11,6 +11,5 @@ export async function loadPicture({ view, show }: Figure, language: Language): P
 	const needed: Lazy<object>[] = [LAZY_CLUSTER_TEXTS[language], TEXT_VIEW];
 	if (parts instanceof Lazy) needed.push(parts);
 	if (show.includes('images')) needed.push(IMAGES);
-	if (show.includes('log') || show.includes('beliefs')) needed.push(RAFT_DETAILS);
 	await Promise.all(needed.map((part) => part.request()));
 }

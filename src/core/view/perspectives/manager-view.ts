@@ -4,6 +4,7 @@ import { noImages } from '../reducers/images.ts';
 import type { MachineView } from '../reducers/machines.ts';
 import type { RaftState } from '../reducers/rafts.ts';
 import type { StoreView } from '../reducers/stores.ts';
+import { noExchanges } from '../reducers/exchanges.ts';
 
 /**
  * Returns the cluster from one manager's point of view, based on its own store and Raft state. Faults only appear once
@@ -28,6 +29,7 @@ export function managerView(view: ClusterView, name: string): ClusterView {
 		rollouts: undefined,
 		images: noImages(),
 		partition: [],
+		exchanges: noExchanges(),
 		faults: noFaults(),
 		messages: view.messages.filter(({ from, to }) => from === name || to === name)
 	});

@@ -1,5 +1,6 @@
 import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
+import type { Exchange } from '../reducers/exchanges.ts';
 import type { LinkFault } from '../reducers/faults.ts';
 import type { MessageView } from '../reducers/messages.ts';
 import type { RaftState } from '../reducers/rafts.ts';
@@ -7,6 +8,7 @@ import type { StoreView } from '../reducers/stores.ts';
 import { conditionOf, markMachine, memberNode, type MachineMark, type ShapeOf } from '../machine-mark.ts';
 import { isWanted } from '../task-states.ts';
 import { isInRaft, sidesOf, type Side } from '../sides.ts';
+import { replicasView, type ReplicasViewModel } from '../replicas/replicas.ts';
 
 /** View model of the Raft diagram and its text alternative. Times are in virtual ms. */
 export interface RaftViewModel {
@@ -14,7 +16,7 @@ export interface RaftViewModel {
 	seenBy: string;
 	/** Time of the last event. Timers in the diagram are drawn relative to it. */
 	now: number;
-	/** The managers, sorted by name. They're drawn clockwise, starting at the top. */
+	/** The managers, sorted by name. */
 	managers: RaftManager[];
 	workers: { mark: MachineMark; side: number }[];
 	/** Machines with Docker that aren't swarm members, even if the managers still list them. */
@@ -24,6 +26,10 @@ export interface RaftViewModel {
 	leader: string;
 	/** The leader's term or, without a leader, the highest term of any manager. */
 	term: number;
+	/** The machines with their tasks, for the rows. */
+	replicas: ReplicasViewModel;
+	/** The latest exchange on each side of the network, unless a fault has come after it. */
+	exchanges: Exchange[];
 	messages: MessageView[];
 	log: RaftLog;
 	quorum: Quorum;
@@ -146,6 +152,8 @@ const LOG_SHOWN: LogWindow = { count: 5 };
 /** How long a delivered or lost message stays visible, so that its animation can finish. */
 const MESSAGE_STAYS_MS = 1200;
 const OVERWRITTEN_STAYS_MS = 2000;
+/** Failed tasks leave the rows as time passes, so even unchanged rows are rebuilt this often. */
+const ROWS_STAY_MS = 5000;
 
 export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow = LOG_SHOWN): RaftViewModel {
 	const names = view.managers().sort(byName);
@@ -215,6 +223,8 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 		hadManagers: [...view.machines.keys()].some((name) => view.seqOf(`raft ${name}`) !== undefined),
 		leader: leader?.machine ?? '',
 		term: leader?.term ?? Math.max(0, ...managers.map((manager) => manager.term)),
+		replicas: rowsIn(view, shapeOf),
+		exchanges: exchangesIn(view, managers),
 		messages: view.messages.filter(
 			(m) =>
 				names.includes(m.from) &&
@@ -240,6 +250,30 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 		forwarded: forwardedIn(view, managers),
 		hasAutolock: view.seenBy === '' && view.bestStore()?.swarm?.autolock === true
 	};
+}
+
+/** Caches the rows until something other than Raft's messages has happened, because this view is rebuilt on every heartbeat. */
+const rowCache = new WeakMap<ClusterView, { key: string; shapeOf: ShapeOf; model: ReplicasViewModel }>();
+
+function rowsIn(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
+	const key = `${view.changes} ${Math.floor(view.now / ROWS_STAY_MS)}`;
+	const last = rowCache.get(view);
+	if (last?.key === key && last.shapeOf === shapeOf) return last.model;
+	const model = replicasView(view, shapeOf);
+	rowCache.set(view, { key, shapeOf, model });
+	return model;
+}
+
+function exchangesIn(view: ClusterView, managers: readonly RaftManager[]): Exchange[] {
+	const bySide = new Map<number, Exchange>();
+	for (const { machine, role, side, votes } of managers) {
+		const exchange = view.exchanges.latest.get(machine);
+		if (!exchange || role === 'stopped' || exchange.seq < view.lastFaultSeq) continue;
+		// An election among fewer managers would show the new ones as silent.
+		if (exchange.type === 'election' && votes.isPast) continue;
+		if (exchange.seq > (bySide.get(side)?.seq ?? 0)) bySide.set(side, exchange);
+	}
+	return [...bySide.values()];
 }
 
 function forwardedIn(view: ClusterView, managers: readonly RaftManager[]): RaftViewModel['forwarded'] {

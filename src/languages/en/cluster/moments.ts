@@ -167,13 +167,6 @@ export const moments = {
 	leftOut: (n: number): string => `${count(n, 'command')} not shown`,
 	step: (number: number, title: string): string => `Step ${number}: ${title}`,
 	statements,
-	/** Labels of the Raft diagram's stills. */
-	raft: {
-		split: 'Network split',
-		repaired: 'Network repaired',
-		desired: (change: EventOf<'service.change'>): string => `New desired state: ${desiredState(change)}`,
-		loss: (percent: number): string => `The network is losing ${percent}% of the messages`
-	},
 	arrows: {
 		'no heartbeat': 'No heartbeat',
 		'vote?': 'Vote for me?',

@@ -1,26 +1,23 @@
+import type { ArrowKind } from '../../../core/view/moments/story.ts';
+import type { Answer } from '../../../core/view/reducers/exchanges.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ManagerSummary, Quorum, RaftManager, RaftViewModel } from '../../../core/view/raft/raft.ts';
+import type { LinkFault } from '../../../core/view/reducers/faults.ts';
 import type { Side } from '../../../core/view/sides.ts';
-import { clock, THIN_SPACE } from '../../../core/view/text/common.ts';
+import { THIN_SPACE } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { count, list } from './phrases.ts';
 
 const AUTOLOCK = 'Autolock is on: a restarted manager needs the unlock key.';
+const percent = (share: number): string => `${Number((share * 100).toFixed(1))}%`;
+const secondsText = (seconds: number): string => `${seconds}${THIN_SPACE}s`;
 
 export const raft = {
 	name: 'Raft diagram',
 	none: { title: 'No managers.', text: 'creates the first one.' },
 	/** Shown instead of the hint to create a swarm, if there was a swarm earlier. */
 	gone: 'None of these machines is managing a swarm now.',
-	quorum: 'Quorum',
-	rings: "A follower's ring is its election timer. Heartbeats refill it.",
 	autolock: AUTOLOCK,
-	/** Returns the label next to a worker's name. */
-	worker(mark: MachineMark): string {
-		const kind = mark.shape === 'manager' ? 'not in Raft' : machine.kind.worker;
-		const state = machine.condition[mark.condition] || machine.state(mark);
-		return state === 'Ready' ? kind : `${kind}, ${state}`;
-	},
 	outsider: (mark: MachineMark): string => (mark.condition === 'down' ? 'Docker is stopped' : machine.head(mark)),
 	role: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', stopped: 'Down', unknown: 'Unknown' },
 	roleOf(manager: RaftManager): string {
@@ -29,7 +26,12 @@ export const raft = {
 			? raft.role[manager.role]
 			: { off: 'No power', paused: 'Paused', locked: 'Locked', down: 'Down' }[condition];
 	},
-	/** Returns the line below a manager's role. It omits the term, which is drawn inside the manager's shape. */
+	/** Returns the words below a manager's name, longest first. */
+	subtitles({ role, term }: Pick<RaftManager, 'role' | 'term'>): string[] {
+		const word = raft.role[role].toLowerCase();
+		return term > 0 ? [`${word}, term ${term}`, word] : [word];
+	},
+	/** Returns what a manager's accessible name adds to its role. */
 	sub(manager: RaftManager): string {
 		const { granted, needed, of, isPast } = manager.votes;
 		switch (manager.role) {
@@ -44,8 +46,6 @@ export const raft = {
 				return '';
 		}
 	},
-	term: (n: number): string => `term ${n}`,
-	remaining: (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)}${THIN_SPACE}s`,
 	label(manager: RaftManager): string {
 		const sub = raft.sub(manager);
 		const term = manager.role === 'unknown' ? '' : `, term ${manager.term}`;
@@ -62,26 +62,137 @@ export const raft = {
 	/** Labels a message's type. `reply` is '+' or '-' for a response, and '' for a request. */
 	messageKind: (kind: string, reply: string): string =>
 		`${kind}${reply === '+' ? ' accepted' : reply === '-' ? ' refused' : ''}`,
-	message: (from: string, to: string, kind: string, reply: string, lost: string): string =>
-		`${from} to ${to}: ${raft.messageKind(kind, reply)}${lost ? ', lost' : ''}`,
-	/** Labels the arrow from a follower to the leader. */
-	forward: 'forwarded',
 	/** Adds what has happened on the links to the diagram's summary. */
 	withLinks(sentence: string, { forwarded, loss, hasAutolock }: RaftViewModel): string {
 		const forward = forwarded ? ` ${forwarded.from} forwarded a request to ${forwarded.to}.` : '';
-		const lossy = loss > 0 ? ` The network is losing ${Number((loss * 100).toFixed(1))}% of Raft's messages.` : '';
+		const lossy = loss > 0 ? ` ${raft.loss(loss)}` : '';
 		return sentence + forward + lossy + (hasAutolock ? ` ${AUTOLOCK}` : '');
 	},
-	log: 'Log',
-	logLegend: 'solid: committed, dashed: not yet',
+	loss: (share: number): string => `The network is losing ${percent(share)} of Raft's messages.`,
+	link({ a, b, isCut, delayMs, loss }: LinkFault): string {
+		const troubles = [delayMs > 0 && `takes ${delayMs}${THIN_SPACE}ms`, loss > 0 && `loses ${percent(loss)}`];
+		return `The link ${a}–${b} ${isCut ? 'is cut' : troubles.filter(Boolean).join(' and ')}.`;
+	},
+	tasks: 'Tasks',
+	/** The panel's texts. A list has one wording for a wide panel, and one for a narrow one. */
+	panel: {
+		needs: ({ needed, of }: Quorum): string => `Quorum: ${needed} of ${of}`,
+		meaning: ({ needed, of }: Quorum): string =>
+			of === 1 ? 'Every change needs the only manager.' : `A leader and every change need ${needed} managers.`,
+		state({ reachable, needed, hasLeader, of }: Quorum): string[] {
+			if (reachable < needed) return [`${reachable} reachable: too few, so no changes`, `Has ${reachable}: no changes`];
+			if (!hasLeader) return [`${reachable} running, but no leader yet`, 'No leader yet'];
+			return [of === 1 ? "It's running" : `${reachable} reachable: enough`, `Has ${reachable}: enough`];
+		},
+		side({ running, managers, isMajority }: Side, index: number, sides: number, hasLeader: boolean): string[] {
+			const place = index === 0 ? 'Above' : index === sides - 1 ? 'Below' : 'Between';
+			if (managers.length === 0) return [`${place}: no managers`];
+			const who = `${place}: ${count(running, 'manager')}`;
+			if (!isMajority) return [`${who}, too few for changes`, `${place}: ${running}, too few`];
+			return hasLeader
+				? [`${who}, enough for changes`, `${place}: ${running}, enough`]
+				: [`${who}, but no leader yet`, `${place}: no leader yet`];
+		}
+	},
+	/** The words above an election timer, longest first. `seconds` is undefined while it mustn't be told. */
+	timer: {
+		heading: ['Election timer, now', 'Timer'],
+		sends: ['sends heartbeats', 'heartbeat'],
+		hears: (leader: string): string[] => [`refilled by ${leader}`, 'refilled'],
+		silent: (seconds?: number): string[] =>
+			seconds === undefined
+				? ['no heartbeat']
+				: [`no heartbeat: ${secondsText(seconds)}`, `${secondsText(seconds)} left`, secondsText(seconds)],
+		again: (seconds?: number): string[] =>
+			seconds === undefined
+				? ['will ask again']
+				: [`asks again in ${secondsText(seconds)}`, `again in ${secondsText(seconds)}`, secondsText(seconds)]
+	},
+	/** What managers say to each other. Each line has a long, a medium and a short wording. */
+	exchange: {
+		election: (term: number): string[] => [`Election for term ${term}`, 'Election'],
+		members: (machine: string, isJoin: boolean): string => `${machine} ${isJoin ? 'joins' : 'leaves'} the managers`,
+		several: ['The latest on each side', 'Latest'],
+		repaired: 'Network repaired',
+		ago: (ms: number): string =>
+			ms < 2000
+				? 'just now'
+				: ms < 120_000
+					? `${secondsText(Math.floor(ms / 1000))} ago`
+					: `${Math.floor(ms / 60_000)} min ago`,
+		quiet: ['Nothing to decide, so it only sends heartbeats', 'Nothing to decide'],
+		stopped: ['It was the leader, but its heartbeats have stopped', 'Its heartbeats have stopped', 'Was the leader'],
+		cutOff: ["Its heartbeats don't get across the split", "Heartbeats don't cross"],
+		single: ['The only manager decides everything alone', 'Decides alone'],
+		timeout: (seconds?: number): string[] => [
+			seconds ? `Waited ${secondsText(seconds)}: time's up` : "Time's up",
+			"Time's up"
+		],
+		ask: ['Vote for me?', 'Vote for me?', 'Vote?'],
+		alone: ['Votes for itself', 'Own vote', 'Votes'],
+		answers: {
+			yes: ['Yes'],
+			voted: ['No, I have voted', 'No, voted', 'No'],
+			'newer log': ['No, my log is newer', 'No, old log', 'No'],
+			'has leader': ['No, I have a leader', 'Has a leader', 'No'],
+			'later term': ['No, your term is over', 'No, old term', 'No'],
+			no: ['No']
+		} satisfies Record<Answer, string[]> as Record<Answer, string[]>,
+		follows: (leader: string): string[] => [`Yes, and follows ${leader}`, 'Follows', 'Yes'],
+		counting: (votes: number, needed: number): string[] => [
+			`${count(votes, 'vote')}, needs ${needed}`,
+			`${votes} of ${needed} votes`,
+			`${votes}/${needed}`
+		],
+		majority: (votes: number): string[] => [`${votes} votes with its own: enough`, `${votes} votes: enough`, 'Enough'],
+		won: (votes: number): string[] => [
+			votes > 1 ? `${votes} votes with its own: leader` : '1 vote: leader',
+			`${count(votes, 'vote')}: leader`,
+			'Leads'
+		],
+		failed: (votes: number, needed: number): string[] => [
+			`${count(votes, 'vote')}, but it needs ${needed}`,
+			`${count(votes, 'vote')}: too few`,
+			'Too few'
+		],
+		command: ['Your command', 'Command', 'You'],
+		passed: ['Passes your command on', 'Passes it on', 'Passes'],
+		join: ['May I join?', 'May I join?', 'Join?'],
+		read: ['Answers it', 'Answers it', 'Reply'],
+		store: ['Stores the change', 'Stores it', 'Stores'],
+		onItsWay: ['On its way', 'On its way', '…'],
+		has: ['Has it too', 'Has it', 'Has it'],
+		counts: (have: number, of: number): string[] => [
+			of > 1 ? `${have} of ${of} have it: it counts` : 'It counts',
+			`${have} of ${of}: it counts`,
+			'Counts'
+		],
+		soFar: (have: number, of: number): string[] => [
+			`${have} of ${of} so far: not yet`,
+			`${have} of ${of} so far`,
+			`${have}/${of}`
+		],
+		short: (have: number, of: number): string[] => [
+			`${have} of ${of}: it doesn't count`,
+			`${have} of ${of}: too few`,
+			'Too few'
+		],
+		/** Short forms of the messages in a story. */
+		brief: {
+			'no answer': 'Anyone?',
+			term: 'New term',
+			log: 'My log',
+			entry: 'Stores',
+			heartbeat: 'I lead',
+			'vote?': 'Vote?'
+		} as Partial<Record<ArrowKind, string>>,
+		anyone: 'Are you there?'
+	},
 	logRule: 'The thick line marks the last committed entry.',
-	logLearns: (names: readonly string[], leader: string, index: number): string =>
-		`The next message from ${leader} will tell ${list(names)} that entry ${index} is committed.`,
 	logBehind: (name: string, entries: number, knows: boolean): string =>
 		`${name} is missing the last ${entries === 1 ? 'entry' : `${entries} entries`}${knows ? '' : " but can't know that"}.`,
 	logOlder: 'Older entries',
 	logNewer: 'Newer entries',
-	logPart: (from: number, to: number, last: number): string => `${from} to ${to} of ${last}`,
 	logOnly: (name: string): string => `${name} only knows its own log.`,
 	logEnds: (index: number): string => (index === 0 ? 'no entries' : `ends at entry ${index}`),
 	snapshotTo: (index: number): string => `snapshot up to ${index}`,
@@ -93,11 +204,6 @@ export const raft = {
 		state: 'committed' | 'open' | 'overwritten'
 	): string =>
 		`${machine}, entry ${index}, term ${term}, ${label}, ${{ committed: 'committed', open: 'not committed yet', overwritten: 'overwritten' }[state]}`,
-	gauge({ needed, reachable, hasLeader }: Quorum): string {
-		if (reachable >= needed && !hasLeader)
-			return `${count(needed, 'manager')} needed, ${reachable} running, but no leader yet`;
-		return `${count(needed, 'manager')} needed, ${reachable} reachable${reachable >= needed ? '' : ": the swarm can't be changed"}`;
-	},
 	tolerate({ of, needed, reachable, tolerates, holds }: Quorum): string {
 		if (of === 1) return 'If you lose the only manager, you lose the swarm';
 		if (tolerates === 0) return `With ${of} managers, you can't lose any`;
@@ -105,14 +211,7 @@ export const raft = {
 		const more = reachable - needed;
 		return more === 0 ? "You can't lose another one" : `You can lose ${more} more`;
 	},
-	cut: (at: number): string => `split ${clock(at, false)}`,
 	heal: 'Repair the network',
-	side: (side: Side): string => `Side ${side.letter}, ${side.isMajority ? 'majority' : 'minority'}`,
-	sideShort: (side: Side): string => `${side.letter}, ${side.isMajority ? 'majority' : 'minority'}`,
-	sideText(side: Side, of: number): string {
-		if (side.managers.length === 0) return 'no managers';
-		return `${side.running} of ${count(of, 'manager')}, ${side.isMajority ? 'can' : "can't"} make changes`;
-	},
 	sideSentence(side: Side): string {
 		const who = `Side ${side.letter} (${list(side.machines)})`;
 		if (side.isMajority) return `${who} has the majority, so it can still change the swarm`;
@@ -120,9 +219,6 @@ export const raft = {
 			? `${who} has no managers. Its tasks keep running, but nobody can manage them`
 			: `${who} is in the minority. Its tasks keep running, but it can't change the swarm`;
 	},
-	seenBy: 'As seen by each manager',
-	nobody: 'no leader yet',
-	cannot: "the swarm can't be changed",
 	belief: {
 		head(belief: ManagerSummary): string {
 			if (belief.role === 'stopped') return 'is down';
@@ -131,43 +227,26 @@ export const raft = {
 				? `thinks there's no leader in term ${belief.term}`
 				: `thinks ${belief.leader} is the leader in term ${belief.term}`;
 		},
-		columns: { manager: 'As seen by', leader: 'Leader', nodes: 'Nodes', change: 'Can make changes' },
-		leader(belief: ManagerSummary, now: number): [string, string] {
-			if (belief.role === 'leader') return ['itself', `since ${clock(belief.since)}`];
-			if (belief.leader === '') return ['none', belief.role === 'candidate' ? 'seeking votes' : 'waiting for one'];
-			return [belief.leader, `heard ${(Math.max(0, now - belief.heardAt) / 1000).toFixed(1)}${THIN_SPACE}s ago`];
+		heading: ['What each manager believes', 'Beliefs'],
+		leader({ role, leader }: ManagerSummary): string[] {
+			if (role === 'leader') return ["I'm the leader", 'I lead'];
+			return leader === '' ? ["There's no leader", 'no leader'] : [`${leader} is the leader`, `${leader} leads`];
 		},
-		nodes: (belief: ManagerSummary): [string, string] => [
-			`${belief.readyNodes} Ready`,
-			belief.otherNodes.length === 0
-				? ''
-				: [...new Set(belief.otherNodes.map(({ state }) => state))]
-						.map(
-							(state) =>
-								`${belief.otherNodes
-									.filter((node) => node.state === state)
-									.map(({ name }) => name)
-									.join(', ')} ${state}`
-						)
-						.join(', ')
+		nodes({ readyNodes, otherNodes }: ManagerSummary): string[] {
+			const others = otherNodes.map(({ name, state }) => `${name} ${state}`);
+			return [[`${count(readyNodes, 'node')} Ready`, ...others].join(', '), `${readyNodes} Ready`];
+		},
+		service: ({ name, running, wanted }: ManagerSummary['services'][number]): string[] => [
+			`${name}: ${running} of ${wanted} running`,
+			`${name} ${running}/${wanted}`
 		],
-		service: (running: number, wanted: number, index: number, isBehind: boolean): [string, string] => [
-			`${running} of ${wanted} running`,
-			isBehind ? `only up to entry ${index}` : `up to entry ${index}`
-		],
-		change({ kind, to, have, needed }: ManagerSummary['can']): [string, string] {
-			switch (kind) {
-				case 'leads':
-					return ['yes', `reaches ${have}, needs ${needed}`];
-				case 'passes':
-					return ['yes', `through ${to}`];
-				case 'stopped':
-					return ['no', "isn't running"];
-				case 'votes':
-					return ['no', have >= needed ? 'has no leader' : `has ${have}, needs ${needed}`];
-				case 'alone':
-					return ['no', `reaches ${have}, needs ${needed}`];
-			}
+		change({ kind, to, have, needed }: ManagerSummary['can']): string[] {
+			if (kind === 'leads') return ['Can make changes', 'can change'];
+			if (kind === 'passes') return [`Can make changes through ${to}`, 'can change'];
+			return [
+				`Can't make changes: ${kind === 'alone' ? `reaches ${have}, needs ${needed}` : 'no leader'}`,
+				'no changes'
+			];
 		}
 	},
 	/** Summarises the Raft diagram in a few sentences. */
@@ -207,6 +286,8 @@ export const raft = {
 		workerHead: ['Worker', 'Status'],
 		outsiders: 'Outside the swarm',
 		outsiderHead: ['Machine', 'Status'],
+		exchange: 'Latest exchange',
+		exchangeHead: ['Manager', 'What happened'],
 		messages: 'Messages on their way',
 		messageHead: ['From', 'To', 'Message', 'Details'],
 		entries: 'Log',

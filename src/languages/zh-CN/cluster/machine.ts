@@ -7,7 +7,7 @@ export const machine: ClusterTexts['machine'] = {
 	kind: { manager: '管理节点', worker: '工作节点' },
 	leader: ['管理节点，领导者', '领导者'],
 	all: '机器',
-	split: '网络断开',
+	split: '网络分区',
 	notInSwarm: '不在集群中',
 	joining: '正在尝试加入',
 	former: '旧记录',

@@ -137,12 +137,6 @@ export const moments: typeof english = {
 			machine === '' || machine === to || machine === from ? '' : `，它在 ${machine} 上`
 		]
 	},
-	raft: {
-		split: '网络分区',
-		repaired: '网络已恢复',
-		desired: (change) => `新的期望状态：${desiredState(change)}`,
-		loss: (percent) => `网络正在丢失 ${percent}% 的消息`
-	},
 	arrows: {
 		'no heartbeat': '没有心跳',
 		'vote?': '请投我一票',

@@ -2,24 +2,17 @@ import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ManagerSummary, Quorum, RaftManager, RaftViewModel } from '../../../core/view/raft/raft.ts';
 import type { Side } from '../../../core/view/sides.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
-import { clock } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
-import { HAN, list, seconds } from './phrases.ts';
+import { HAN, list } from './phrases.ts';
 
 const AUTOLOCK = '自动锁定已开启：管理节点重启后，需要解锁密钥才能回到集群。';
+const percent = (share: number): string => `${Number((share * 100).toFixed(1))}%`;
 
 export const raft: ClusterTexts['raft'] = {
 	name: 'Raft 图',
 	none: { title: '没有管理节点。', text: '可以创建第一个管理节点。' },
 	gone: '这些机器现在都没有在管理集群。',
-	quorum: '法定人数',
-	rings: '跟随者的外圈是选举倒计时，收到领导者（Leader）的心跳就重置。',
 	autolock: AUTOLOCK,
-	worker(mark: MachineMark): string {
-		const kind = mark.shape === 'manager' ? '未参与 Raft' : machine.kind.worker;
-		const state = machine.condition[mark.condition] || machine.state(mark);
-		return state === 'Ready' ? kind : `${kind}，${state}`;
-	},
 	outsider: (mark: MachineMark): string => machine.head(mark),
 	role: { leader: '领导者', follower: '跟随者', candidate: '候选者', stopped: '已停止', unknown: '未知' },
 	roleOf(manager: RaftManager): string {
@@ -28,6 +21,7 @@ export const raft: ClusterTexts['raft'] = {
 			? raft.role[manager.role]
 			: { off: '断电', paused: '已暂停', locked: '已锁定', down: '已停止' }[condition];
 	},
+	subtitles: ({ role, term }) => (term > 0 ? [`${raft.role[role]}，任期 ${term}`, raft.role[role]] : [raft.role[role]]),
 	sub(manager: RaftManager): string {
 		const { granted, needed, of, isPast } = manager.votes;
 		switch (manager.role) {
@@ -42,34 +36,98 @@ export const raft: ClusterTexts['raft'] = {
 				return '';
 		}
 	},
-	term: (n: number): string => `任期 ${n}`,
-	remaining: (ms: number): string => seconds(ms),
 	label(manager: RaftManager): string {
 		const sub = raft.sub(manager);
 		const term = manager.role === 'unknown' ? '' : `，任期 ${manager.term}`;
-		return `${manager.machine}，${raft.roleOf(manager)}${sub ? `，${sub}` : ''}${term}`;
+		const role = manager.follows === '' ? [raft.roleOf(manager)] : [];
+		return [manager.machine, ...role, ...(sub ? [sub] : [])].join('，') + term;
 	},
 	kind: { V: '投票请求', A: '日志条目', H: '心跳', S: '快照', C: '客户端请求', T: '移交领导权' },
 	messageKind: (kind: string, reply: string): string =>
 		`${kind}${reply === '+' ? '（同意）' : reply === '-' ? '（拒绝）' : ''}`,
-	message: (from: string, to: string, kind: string, reply: string, lost: string): string =>
-		`${from} 发给 ${to}：${raft.messageKind(kind, reply)}${lost ? '，已丢失' : ''}`,
-	forward: '已转发',
 	withLinks(sentence: string, { forwarded, loss, hasAutolock }: RaftViewModel): string {
 		const forward = forwarded ? `${forwarded.from} 把请求转发给了 ${forwarded.to}。` : '';
-		const lossy = loss > 0 ? `Raft 消息的丢失率是 ${Number((loss * 100).toFixed(1))}%。` : '';
+		const lossy = loss > 0 ? raft.loss(loss) : '';
 		return sentence + forward + lossy + (hasAutolock ? AUTOLOCK : '');
 	},
-	log: '日志',
-	logLegend: '实线：已提交，虚线：未提交',
+	loss: (share) => `Raft 消息的丢失率是 ${percent(share)}。`,
+	link({ a, b, isCut, delayMs, loss }) {
+		const troubles = [delayMs > 0 && `延迟 ${delayMs} 毫秒`, loss > 0 && `丢包 ${percent(loss)}`];
+		return `${a}–${b} 的链路${isCut ? '已断开' : troubles.filter(Boolean).join('，')}。`;
+	},
+	tasks: '任务',
+	panel: {
+		needs: ({ needed, of }) => `法定人数：${needed}/${of}`,
+		meaning: ({ needed, of }) =>
+			of === 1 ? '每项变更都要靠唯一的管理节点。' : `选举和变更都需要 ${needed} 个管理节点同意。`,
+		state({ reachable, needed, hasLeader, of }) {
+			if (reachable < needed) return [`只能联系到 ${reachable} 个，无法修改集群`, `只有 ${reachable} 个，无法变更`];
+			if (!hasLeader) return [`${reachable} 个在运行，但还没有领导者`, '还没有领导者'];
+			return [of === 1 ? '它正在运行' : `能联系到 ${reachable} 个，够了`, `有 ${reachable} 个，够了`];
+		},
+		side({ running, managers, isMajority }, index, sides, hasLeader) {
+			const place = index === 0 ? '上方' : index === sides - 1 ? '下方' : '中间';
+			if (managers.length === 0) return [`${place}：没有管理节点`];
+			const who = `${place}：${running} 个管理节点`;
+			if (!isMajority) return [`${who}，不够，无法修改集群`, `${place} ${running} 个，不够`];
+			return hasLeader
+				? [`${who}，可以修改集群`, `${place} ${running} 个，够了`]
+				: [`${who}，还没有领导者`, `${place}还没有领导者`];
+		}
+	},
+	timer: {
+		heading: ['当前的选举倒计时', '倒计时'],
+		sends: ['正在发送心跳', '发心跳'],
+		hears: (leader) => [`收到 ${leader} 的心跳`, '有心跳'],
+		silent: (seconds) =>
+			seconds === undefined ? ['收不到心跳'] : [`无心跳，还剩 ${seconds} 秒`, `剩 ${seconds} 秒`, `${seconds}秒`],
+		again: (seconds) => (seconds === undefined ? ['稍后再次拉票'] : [`${seconds} 秒后再次拉票`, `${seconds} 秒`])
+	},
+	exchange: {
+		election: (term) => [`任期 ${term} 的选举`, '选举'],
+		members: (machine, isJoin) => `${machine} ${isJoin ? '成为' : '不再是'}管理节点`,
+		several: ['两侧最近发生的事', '最近'],
+		repaired: '网络已恢复',
+		ago: (ms) =>
+			ms < 2000 ? '刚才' : ms < 120_000 ? `${Math.floor(ms / 1000)} 秒前` : `${Math.floor(ms / 60_000)} 分钟前`,
+		quiet: ['没有要决定的事，只发送心跳', '暂无变更'],
+		stopped: ['它原来是领导者，现在心跳停了', '它的心跳停了', '原领导者'],
+		cutOff: ['它的心跳到不了另一侧', '心跳过不去'],
+		single: ['唯一的管理节点，一切由它决定', '独自决定'],
+		timeout: (seconds) => [seconds ? `等了 ${seconds} 秒，超时` : '等待超时', '超时'],
+		ask: ['请投我一票', '请投我一票', '拉票'],
+		alone: ['投给自己', '投给自己', '自投'],
+		answers: {
+			yes: ['同意'],
+			voted: ['拒绝，已投过票', '已投过票', '拒绝'],
+			'newer log': ['拒绝，我的日志更新', '你的日志旧', '拒绝'],
+			'has leader': ['拒绝，已有领导者', '已有领导者', '拒绝'],
+			'later term': ['拒绝，你的任期已过', '任期已过', '拒绝'],
+			no: ['拒绝']
+		},
+		follows: (leader) => [`同意，跟随 ${leader}`, '跟随', '跟随'],
+		counting: (votes, needed) => [`已得 ${votes} 票，需要 ${needed} 票`, `${votes}/${needed} 票`, `${votes}/${needed}`],
+		majority: (votes) => [`加上自己共 ${votes} 票，过半数`, `${votes} 票，过半数`, '过半'],
+		won: (votes) => [votes > 1 ? `加上自己共 ${votes} 票，当选` : '1 票，当选', `${votes} 票，当选`, '当选'],
+		failed: (votes, needed) => [`只有 ${votes} 票，需要 ${needed} 票`, `${votes} 票，不够`, '不够'],
+		command: ['你的命令', '你的命令', '命令'],
+		passed: ['转发你的命令', '转发命令', '转发'],
+		join: ['申请加入', '申请加入', '加入'],
+		read: ['答复查询', '答复查询', '答复'],
+		store: ['记下这项变更', '记下变更', '记下'],
+		onItsWay: ['还在路上', '还在路上', '…'],
+		has: ['也记下了', '也记下了', '记下'],
+		counts: (have, of) => [of > 1 ? `${have}/${of} 已记下，变更生效` : '变更生效', `${have}/${of}，生效`, '生效'],
+		soFar: (have, of) => [`目前 ${have}/${of} 已记下，尚未生效`, `目前 ${have}/${of}`, `${have}/${of}`],
+		short: (have, of) => [`只有 ${have}/${of} 记下，未生效`, `${have}/${of}，未生效`, '未生效'],
+		brief: { 'no answer': '在吗？', term: '新任期', log: '日志', entry: '记下', heartbeat: '心跳', 'vote?': '拉票' },
+		anyone: '你们还在吗？'
+	},
 	logRule: '粗线标出最后一个已提交的条目。',
-	logLearns: (names: readonly string[], leader: string, index: number): string =>
-		`${list(names)} 收到 ${leader} 的下一条消息后，就会知道条目 ${index} 已提交。`,
 	logBehind: (name: string, entries: number, knows: boolean): string =>
 		`${name} 缺少最新的 ${entries} 个条目${knows ? '' : '，但自己无从得知'}。`,
 	logOlder: '更早的条目',
 	logNewer: '更新的条目',
-	logPart: (from: number, to: number, last: number): string => `第 ${from}–${to} 条，共 ${last} 条`,
 	logOnly: (name: string): string => `${name} 只知道自己的日志。`,
 	logEnds: (index: number): string => (index === 0 ? '没有条目' : `到条目 ${index} 为止`),
 	snapshotTo: (index: number): string => `快照到 ${index}`,
@@ -81,12 +139,6 @@ export const raft: ClusterTexts['raft'] = {
 		state: 'committed' | 'open' | 'overwritten'
 	): string =>
 		`${machine}，条目 ${index}，任期 ${term}，${label}，${{ committed: '已提交', open: '未提交', overwritten: '已被覆盖' }[state]}`,
-	gauge: ({ needed, reachable, hasLeader }: Quorum): string =>
-		reachable >= needed && !hasLeader
-			? `需要 ${needed} 个管理节点，有 ${reachable} 个在运行，但还没有领导者`
-			: reachable >= needed
-				? `需要 ${needed} 个管理节点，能联系到 ${reachable} 个`
-				: `需要 ${needed} 个管理节点，只能联系到 ${reachable} 个：无法修改集群`,
 	tolerate({ of, needed, reachable, tolerates, holds }: Quorum): string {
 		if (of === 1) return '唯一的管理节点一旦丢失，集群也就没了';
 		if (tolerates === 0) return `${of} 个管理节点都不能出故障`;
@@ -94,15 +146,7 @@ export const raft: ClusterTexts['raft'] = {
 		const more = reachable - needed;
 		return more === 0 ? '不能再有管理节点出故障' : `还允许 ${more} 个管理节点出故障`;
 	},
-	cut: (at: number): string => `${clock(at, false)} 断开`,
 	heal: '修复网络',
-	side: (side: Side): string => `${side.letter} 侧，${side.isMajority ? '多数派' : '少数派'}`,
-	sideShort: (side: Side): string => `${side.letter}，${side.isMajority ? '多数派' : '少数派'}`,
-	sideText(side: Side, of: number): string {
-		if (side.managers.length === 0) return '没有管理节点';
-		const part = `${side.running}/${of} 个管理节点`;
-		return side.isMajority ? `${part}，可以修改集群` : `${part}，无法修改集群`;
-	},
 	sideSentence(side: Side): string {
 		const who = `${side.letter} 侧（${list(side.machines)}）`;
 		if (side.isMajority) return `${who}是多数派，仍然可以修改集群`;
@@ -110,9 +154,6 @@ export const raft: ClusterTexts['raft'] = {
 			? `${who}没有管理节点：任务照常运行，但没有节点能管理它们`
 			: `${who}是少数派：任务照常运行，但无法修改集群`;
 	},
-	seenBy: '各管理节点的视角',
-	nobody: '还没有领导者',
-	cannot: '无法修改集群',
 	belief: {
 		head(belief: ManagerSummary): string {
 			if (belief.role === 'stopped') return '已停止';
@@ -121,41 +162,23 @@ export const raft: ClusterTexts['raft'] = {
 				? `认为任期 ${belief.term} 还没有领导者`
 				: `认为任期 ${belief.term} 的领导者是 ${belief.leader}`;
 		},
-		columns: { manager: '视角', leader: '领导者', nodes: '节点', change: '能否修改集群' },
-		leader(belief: ManagerSummary, now: number): [string, string] {
-			if (belief.role === 'leader') return ['自己', `从 ${clock(belief.since)} 开始`];
-			if (belief.leader === '') return ['没有', belief.role === 'candidate' ? '正在请求投票' : '正在等待选举'];
-			return [belief.leader, `${seconds(Math.max(0, now - belief.heardAt))}前有消息`];
+		heading: ['各管理节点认为的情况', '各自的看法'],
+		leader({ role, leader }) {
+			if (role === 'leader') return ['我是领导者'];
+			return leader === '' ? ['没有领导者'] : [`领导者是 ${leader}`, `跟随 ${leader}`];
 		},
-		nodes: (belief: ManagerSummary): [string, string] => [
-			`${belief.readyNodes} 个 Ready`,
-			[...new Set(belief.otherNodes.map(({ state }) => state))]
-				.map(
-					(state) =>
-						`${belief.otherNodes
-							.filter((node) => node.state === state)
-							.map(({ name }) => name)
-							.join('、')} ${state}`
-				)
-				.join('，')
-		],
-		service: (running: number, wanted: number, index: number, isBehind: boolean): [string, string] => [
-			`${running}/${wanted} 运行中`,
-			isBehind ? `数据落后，只到条目 ${index}` : `数据到条目 ${index}`
-		],
-		change({ kind, to, have, needed }: ManagerSummary['can']): [string, string] {
-			switch (kind) {
-				case 'leads':
-					return ['能', `需要 ${needed} 个，能联系到 ${have} 个`];
-				case 'passes':
-					return ['能', `通过 ${to}`];
-				case 'stopped':
-					return ['不能', '没有运行'];
-				case 'votes':
-					return ['不能', have >= needed ? '没有领导者' : `需要 ${needed} 个，只有 ${have} 个`];
-				case 'alone':
-					return ['不能', `需要 ${needed} 个，只能联系到 ${have} 个`];
-			}
+		nodes({ readyNodes, otherNodes }) {
+			const others = otherNodes.map(({ name, state }) => `${name} ${state}`);
+			return [[`${readyNodes} 个节点 Ready`, ...others].join('，'), `${readyNodes} 个 Ready`];
+		},
+		service: ({ name, running, wanted }) => [`${name}：${running}/${wanted} 运行中`, `${name} ${running}/${wanted}`],
+		change({ kind, to, have, needed }) {
+			if (kind === 'leads') return ['可以修改集群', '能修改'];
+			if (kind === 'passes') return [`可以通过 ${to} 修改集群`, '能修改'];
+			return [
+				`无法修改集群：${kind === 'alone' ? `需要 ${needed} 个，只能联系到 ${have} 个` : '没有领导者'}`,
+				'不能修改'
+			];
 		}
 	},
 	sentence(view: RaftViewModel): string {
@@ -191,6 +214,8 @@ export const raft: ClusterTexts['raft'] = {
 		workerHead: ['工作节点', '状态'],
 		outsiders: '集群之外的机器',
 		outsiderHead: ['机器', '状态'],
+		exchange: '最近一次交互',
+		exchangeHead: ['管理节点', '发生了什么'],
 		messages: '传输中的消息',
 		messageHead: ['发送方', '接收方', '消息', '内容'],
 		entries: '日志',

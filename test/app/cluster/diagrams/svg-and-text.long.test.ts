@@ -1,10 +1,9 @@
 // Tests that each diagram's SVG and its text alternative show the same elements.
 import { render } from 'svelte/server';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import IngressDiagram from '../../../../src/app/cluster/diagrams/ingress/IngressDiagram.svelte';
 import RaftDiagram from '../../../../src/app/cluster/diagrams/raft/RaftDiagram.svelte';
 import ReplicasDiagram from '../../../../src/app/cluster/diagrams/replicas/ReplicasDiagram.svelte';
-import { RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/lazy.ts';
 import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../../src/core/view/ingress/ingress.ts';
 import { raftView } from '../../../../src/core/view/raft/raft.ts';
@@ -22,10 +21,6 @@ const unescape = (text: string): string =>
 const given = { speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
 const cases = (diagram: 'raft' | 'replicas' | 'ingress') => CASES.filter(({ diagrams }) => diagrams.includes(diagram));
 
-beforeAll(async () => {
-	await RAFT_DETAILS.request();
-});
-
 describe.each(LANGUAGES)('in %s', (language) => {
 	it('Raft: as many managers, entries and messages as the text alternative has rows, with the same roles and terms', () => {
 		let marks = 0;
@@ -38,16 +33,17 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				props: { ...given, view, now: cluster.now, size: 'focus', language, log: true }
 			});
 			if (view.managers.length === 0) {
-				expect(body).not.toContain('<svg');
+				expect(body).not.toContain('data-role');
 				continue;
 			}
 			const drawn = all(body, 'data-mark');
 			const rows = alternative.tables[0]!.rows;
 			expect(
-				drawn.filter((mark) => mark.startsWith('manager ')),
+				[...body.matchAll(/data-mark="manager (\w+)"[^>]*data-term="(\d+)"/g)]
+					.map(([, name, term]) => [name, term])
+					.sort(),
 				one.name
-			).toEqual(rows.map(({ key }) => `manager ${key}`));
-			expect(all(body, 'data-term'), one.name).toEqual(rows.map(({ cells }) => cells[2]));
+			).toEqual(rows.map(({ key, cells }) => [key, cells[2]]));
 			for (const { cells } of rows) expect(body, one.name).toContain(cells[1]!);
 			const entries = view.log.rows.flatMap((row) =>
 				row.cells.map((cell) => `entry ${row.machine} ${cell.index} ${cell.state}`)
@@ -145,22 +141,4 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		console.log(`${pictures} pictures`);
 		expect(pictures).toBeGreaterThan(100);
 	});
-});
-
-it('with hundreds of appends in flight, animates the newest ones, plus all votes and lost messages', () => {
-	const cluster = cases('raft')
-		.map((one) => viewOf(one.build()))
-		.find(({ rafts }) => rafts.size > 1)!;
-	const view = raftView(cluster, () => 'manager');
-	const [from, to] = view.managers.map(({ machine }) => machine) as [string, string];
-	const same = { from, to, reply: '', what: '', sentAt: 0, latencyMs: 1, endedAt: 1, why: '', seq: 1 } as const;
-	view.messages = Array.from({ length: 300 }, (_, id) => ({
-		...same,
-		id,
-		kind: id === 0 ? 'V' : 'A',
-		state: id === 1 ? 'lost' : 'arrived'
-	}));
-	const props = { ...given, playing: true, view, now: cluster.now, size: 'focus', language: 'en' } as const;
-	const travelling = all(render(RaftDiagram, { props }).body, 'data-message').map(Number);
-	expect(travelling).toEqual([0, 1, ...Array.from({ length: 48 }, (_, i) => 252 + i)]);
 });

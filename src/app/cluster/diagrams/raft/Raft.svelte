@@ -3,7 +3,7 @@
 	import { raftView } from '../../../../core/view/raft/raft.ts';
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
-	import { RAFT_DETAILS } from '../lazy.ts';
+	import { coarseTime } from '../diagram-props.ts';
 	import { shapesOf } from '../shapes.ts';
 	import RaftDiagram from './RaftDiagram.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
@@ -20,6 +20,7 @@
 		log = false,
 		beliefs = false,
 		still,
+		isAsked,
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
@@ -31,32 +32,27 @@
 		const window = form === 'text' ? { count: SHOWN.table } : { count: SHOWN.picture, ...(to !== undefined && { to }) };
 		return raftView(source.cluster, shapesOf(machines), window);
 	});
-	let moment = $derived(
-		still?.moments[still.index]!.diagram === 'raft'
-			? { ...still, frames: still.frames.map((frame) => raftView(frame, shapesOf(machines))) }
-			: undefined
-	);
+	let clusters = $derived(still?.frames);
+	let frames = $derived(clusters?.map((frame) => raftView(frame, shapesOf(machines))));
+	let moment = $derived(still?.moments[still.index]!.diagram === 'raft' && frames ? { ...still, frames } : undefined);
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => raftText(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => raftText(view, language, coarseTime(now, speed))}>
 	{#snippet drawn(size)}
-		{#if moment && size !== 'peek'}
-			{@const details = RAFT_DETAILS.current}
-			{#if details}<details.RaftStill still={moment} {size} {language} onfocus={onpick} {onmenu} />{/if}
-		{:else}
-			<RaftDiagram
-				{view}
-				{now}
-				{speed}
-				{playing}
-				{size}
-				{language}
-				{log}
-				{beliefs}
-				onlog={(wanted) => (to = wanted)}
-				onfocus={onpick}
-				{onmenu}
-			/>
-		{/if}
+		<RaftDiagram
+			view={moment ? moment.frames[moment.index]! : view}
+			still={moment}
+			{isAsked}
+			{now}
+			{speed}
+			{playing}
+			{size}
+			{language}
+			{log}
+			{beliefs}
+			onlog={(wanted) => (to = wanted)}
+			onfocus={onpick}
+			{onmenu}
+		/>
 	{/snippet}
 </DrawingOrText>

@@ -9,11 +9,12 @@ import { errorText } from '../../../../core/view/text/trace-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { TaskStyle } from '../glyphs/task-style.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
-import { labelAt, linesIn, mono, sans, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
+import { labelAt, mono, sans, widthIn, type Font, type Label } from '../layout/labels.ts';
 import type { Point } from '../motion.ts';
 import { DENSITIES } from './densities.ts';
 import type { Emphasis, Scene } from './scene.ts';
 import { seat, seated, taskItem, type TaskItem } from './seats.ts';
+import { Lines, NOTE_LINE } from '../layout/lines.ts';
 
 export interface PlacedPanel extends Box {
 	state: 'led' | 'leaderless' | 'no swarm';
@@ -60,7 +61,6 @@ const DETAILS: readonly Detail[] = [
 
 /** The room for the bar with a service's colour, before its name. */
 const SWATCH = 9;
-const NOTE_LINE = 13;
 const MANAGER = 15;
 /** In a narrower panel, all services have the short form of their count. */
 const LONG_COUNTS_FROM = 120;
@@ -82,24 +82,6 @@ export function planPanel(scenes: readonly Scene[], box: Box, texts: ClusterText
 		if (plan.height <= box.height) break;
 	}
 	return plan!;
-}
-
-/** Collects lines of text from top to bottom. */
-class Lines {
-	readonly labels: Label[] = [];
-
-	constructor(
-		readonly x: number,
-		readonly width: number,
-		public y: number
-	) {}
-
-	add(text: string, font: Font, tone: Tone, { height = NOTE_LINE, indent = 0 } = {}): void {
-		for (const line of linesIn(text, this.width - indent, font)) {
-			this.labels.push(labelAt(line, this.x + indent, this.y + height / 2, font, tone));
-			this.y += height;
-		}
-	}
 }
 
 function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: ClusterTexts): PanelPlan {

@@ -36,12 +36,21 @@ const MAX_SHARE = 0.45;
 const fontOf = ({ isFault }: Subtitle): Font => sans(11.5, isFault ? 600 : 500);
 
 /** Returns the head that rows of this size have. */
-export function headFor(names: readonly string[], width: number, height: number, { machine }: ClusterTexts): RowHead {
+export function headFor(
+	names: readonly string[],
+	width: number,
+	height: number,
+	{ machine, raft }: ClusterTexts
+): RowHead {
 	const isLarge = width >= NEEDS.large.width && height >= NEEDS.large.height;
 	const size = SIZES[isLarge ? 'large' : height >= NEEDS.medium.height ? 'medium' : 'small'];
 	const hasSubtitle = width >= NEEDS.subtitle.width && height >= NEEDS.subtitle.height;
 	// Every row has room for the longest usual subtitle, so that an election or a power cut moves nothing.
-	const usual = [machine.kind.manager, machine.condition.off, machine.leader[isLarge ? 0 : 1]];
+	const usual = [
+		machine.kind.manager,
+		machine.condition.off,
+		raft.subtitles({ role: 'candidate', term: isLarge ? 10 : 0 })[0]!
+	];
 	const subtitles = hasSubtitle ? max(usual, (text, i) => widthIn(text, fontOf({ text, isFault: i === 1 })))! : 0;
 	const longest = max(names, (name) => widthIn(name, mono(size.px))) ?? 0;
 	const room = Math.max(subtitles, Math.min(longest, Math.max(60, width * MAX_SHARE - size.x)));

@@ -1,0 +1,113 @@
+<!--
+	@component Draws one exchange between managers. It really takes a few milliseconds, so its columns appear one after the
+	other.
+-->
+<script lang="ts">
+	import Labels from '../glyphs/Labels.svelte';
+	import { straight } from '../layout/paths.ts';
+	import { appear, draw, TIMES, translate } from '../motion.ts';
+	import type { PlacedExchange, Way } from './exchange-layout.ts';
+
+	interface Props {
+		exchange: PlacedExchange;
+		moves: boolean;
+		/** The real ms between one column and the next. */
+		pace: number;
+	}
+
+	let { exchange, moves, pace }: Props = $props();
+
+	function headingOf({ points }: Way): number {
+		const [from, to] = points.slice(-2);
+		return (Math.atan2(to!.y - from!.y, to!.x - from!.x) * 180) / Math.PI;
+	}
+</script>
+
+<g class="exchange" aria-hidden="true">
+	{#each exchange.ways as way (way.key)}
+		{@const { look, to, from } = way.message}
+		{@const delay = Math.max(0, to.column - 1) * pace}
+		<g class={look} data-message="{from.machine} {to.machine} {look}">
+			{#if look === 'lost'}
+				<path class="way" d={straight(way.points)} use:appear={{ moves, delay }} />
+			{:else}
+				<path class="way" d={straight(way.points)} pathLength="1" use:draw={{ moves, delay }} />
+			{/if}
+			<g use:appear={{ moves, delay: delay + TIMES.hop / 2 }}>
+				<path
+					class="end"
+					transform="{translate(way.points.at(-1)!)} rotate({headingOf(way)})"
+					d={look === 'lost' ? 'M-4-4l8 8m0-8-8 8' : 'M0 0l-6.5-3.8v7.6z'}
+				/>
+			</g>
+		</g>
+	{/each}
+	{#each exchange.bubbles as { key, look, column, label, x, y, width, height } (key)}
+		<g class={look} data-bubble={key} use:appear={{ moves, delay: column * pace }}>
+			<rect {x} {y} {width} {height} rx={height / 2} />
+			<Labels labels={[label]} />
+		</g>
+	{/each}
+</g>
+
+<style>
+	.exchange {
+		color: var(--ink);
+		pointer-events: none;
+	}
+
+	.way {
+		fill: none;
+		stroke: currentcolor;
+		stroke-width: 1.5;
+		stroke-linejoin: round;
+	}
+
+	.end {
+		fill: currentcolor;
+	}
+
+	rect {
+		fill: var(--panel);
+		stroke: currentcolor;
+		stroke-width: 1.3;
+	}
+
+	.yes {
+		color: var(--ok-ink);
+	}
+
+	.no,
+	.failed,
+	.lost {
+		color: var(--bad-ink);
+	}
+
+	.pending {
+		color: var(--ink-2);
+	}
+
+	.pending rect,
+	.lost .way {
+		stroke-dasharray: 4 3;
+	}
+
+	.lost .end {
+		stroke: currentcolor;
+		stroke-width: 2.2;
+		stroke-linecap: round;
+	}
+
+	.failed rect {
+		fill: var(--bad-soft);
+	}
+
+	.won {
+		color: var(--on-honey);
+	}
+
+	.won rect {
+		fill: var(--honey);
+		stroke: var(--outline);
+	}
+</style>
