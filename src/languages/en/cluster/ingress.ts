@@ -66,7 +66,8 @@ export const ingress = {
 	answers: (n: number): string => `${count(n, 'request')} answered`,
 	choose: 'Request or port to show',
 	moreMachines: (n: number): string => `${count(n, 'more machine')} not shown`,
-	answeredBy: (answerer: string): string => `Answered by ${answerer}`,
+	answeredBy: (hop: Hop): string => `Answered by ${receiver(hop)}`,
+	sentBy: (request: IngressRequest): string => `Sent by ${ingress.client(request)} on ${request.from.machine}`,
 	failed: (reason: string): string => `Failed: ${reason}`,
 	soFar: (requests: number, failures: number): string =>
 		`${count(requests, 'request')} so far${failures > 0 ? `, ${failures} failed` : ''}`,

@@ -35,7 +35,8 @@ export const ingress: ClusterTexts['ingress'] = {
 	answers: (n) => `响应了 ${n} 个请求`,
 	choose: '要显示的请求或端口',
 	moreMachines: (n) => `另有 ${n} 台机器未显示`,
-	answeredBy: (answerer) => `响应来自 ${answerer}`,
+	answeredBy: (hop) => `响应来自 ${receiver(hop)}`,
+	sentBy: (request) => `请求来自 ${request.from.machine}`,
 	failed: (reason) => `失败：${reason}`,
 	soFar: (requests, failures) => `累计 ${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}`,
 	reasons: {

@@ -1,5 +1,6 @@
 <!-- @component Draws a client, port or task in the Ingress diagram, with a ring if the shown request passes through it. -->
 <script lang="ts">
+	import { isLost } from '../../../../core/view/ingress/access.ts';
 	import type { IngressRequest } from '../../../../core/view/ingress/ingress.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Labels from '../glyphs/Labels.svelte';
@@ -21,6 +22,7 @@
 	let { task, machine, isAbsent, gate } = $derived(stop);
 	let labels = $derived(place.labels.map((label) => ({ ...label, x: label.x - x, y: label.y - y })));
 	let isBlocked = $derived(gate !== undefined && gate.action !== 'pass');
+	let isMissed = $derived(flight?.path.some((hop, i) => i < place.stage && isLost(hop)));
 	let t = $derived(texts.ingress);
 	let labelParts = $derived.by(() => {
 		if (stop.request) return [t.reply(stop.request), t.answerOf(stop.request)];
@@ -47,7 +49,7 @@
 	role="img"
 	aria-label={labelParts.filter(Boolean).join(texts.comma)}
 >
-	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked}
+	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked && !isMissed}
 		<rect class="chosen" x="-1.5" y="-1.5" width={width + 3} height={height + 3} rx="5" />
 	{/if}
 	{#if kind === 'tasks'}

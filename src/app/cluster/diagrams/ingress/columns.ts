@@ -12,7 +12,7 @@ export type IngressTexts = ClusterTexts['ingress'];
 
 /** How much the columns say. */
 interface Form {
-	/** What a task's box says. A 'cell' says nothing. */
+	/** What a task's box says. With 'cell', it says nothing, and neither does a port's. */
 	naming: 'name' | 'short' | 'slot' | 'cell';
 	/** True if boxes have their counts, or a story's tag. */
 	hasCounts: boolean;
@@ -88,7 +88,7 @@ const tagWidth = (tag: string): number => widthIn(tag, STRONG) + 8;
 
 function nameOf({ name, task, request }: Stop, kind: IngressStage['kind'], form: Form, texts: IngressTexts): string {
 	if (request) return { all: texts.reply(request), some: texts.client(request), none: '' }[form.words];
-	if (kind === 'port' || form.naming === 'name') return name;
+	if (form.naming === 'name' || (kind === 'port' && form.naming !== 'cell')) return name;
 	if (form.naming === 'short') return task?.shortName ?? name;
 	return form.naming === 'slot' && task?.slot ? `#${task.slot}` : '';
 }
@@ -160,7 +160,10 @@ export function planColumns(
 	};
 
 	const fits = ({ width }: ColumnPlan): boolean => width <= room;
+	// A story's tag matters more than the tasks that the request didn't go to.
+	const hasTag = view.stages.some(({ stops }) => stops.some(({ tag }) => tag));
 	const complete = FORMS.filter(({ naming }) => naming === 'name' || naming === 'short')
+		.filter(({ hasCounts }) => hasCounts || !hasTag)
 		.map((form) => planFor(form, MAX_ACROSS))
 		.find((plan) => plan.isComplete && fits(plan));
 	if (complete) return complete;

@@ -93,6 +93,7 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const panel = placePanel(view, frame, {
 		texts,
 		reserved,
+		namesClient: form.words === 'none',
 		namesGates: gates.some(({ labels }) => labels.length < 2),
 		namesRules: notes.near.width === 0
 	});
@@ -186,7 +187,11 @@ function wordingsOf({ kind, name, port, rule, image }: IngressStage, texts: Ingr
 
 /** Gives each heading the longest wording that ends before the next heading. */
 function placeHeadings(all: readonly Heading[], { headings: band }: Frame): Label[] {
-	const shown = band.height > 0 ? all.filter(({ wordings }) => wordings.length > 0) : [];
+	// A heading that would stick out on the right moves left.
+	const shown = (band.height > 0 ? all : [])
+		.filter(({ wordings }) => wordings.length > 0)
+		.map(({ x, wordings }) => ({ x: Math.min(x, band.x + band.width - widthIn(wordings.at(-1)!, HEADING)), wordings }))
+		.filter(({ x }, i, moved) => x > (moved[i - 1]?.x ?? band.x));
 	return shown.flatMap(({ x, wordings }, i) => {
 		const room = (shown[i + 1] ? shown[i + 1]!.x - GAP.edge * 2 : band.x + band.width) - x;
 		const text = wordings.find((one) => widthIn(one, HEADING) <= room);

@@ -38,7 +38,7 @@ export function rulesOf({ network, open, closed, isUfwOnly }: InterfaceAccess, {
 
 /** Returns the ways to show the notes, widest first: at both ends of the rows, only after the names, and not at all. */
 export function notePlans({ access }: IngressViewModel, { rows }: Frame, texts: IngressTexts): NotePlan[] {
-	const address = (text: string): Ranked => ({ text, font: ADDRESS, tone: 'quiet', rank: 3 });
+	const address = (text: string): Ranked => ({ text, font: ADDRESS, tone: 'quiet', rank: 4 });
 	const notesOf = ({ node }: FrameRow, networks: readonly string[], isMixed = false): Ranked[] => {
 		const { machine, isFormer, address: own } = node.mark;
 		const { cards, labels = [] } = access[machine] ?? {};
@@ -54,7 +54,7 @@ export function notePlans({ access }: IngressViewModel, { rows }: Frame, texts: 
 						isMixed && cards.length > 1 ? { ...note, text: `${card.name} ${note.text}` } : note
 					)
 				]),
-			...(isNear ? labels : []).map((text): Ranked => ({ text, font: NOTE, tone: 'ink', rank: 4 }))
+			...(isNear ? labels : []).map((text): Ranked => ({ text, font: NOTE, tone: 'ink', rank: 3 }))
 		];
 	};
 	const column = (notes: (row: FrameRow) => Ranked[]): Notes => {

@@ -20,7 +20,8 @@ export interface PanelOptions {
 	texts: IngressTexts;
 	/** The height to keep free at the bottom, for the drop-down. */
 	reserved: number;
-	/** True if the rows have no room for the gates' words, or for the firewalls' rules. */
+	/** True if the rows have no room for the client's name, the gates' words, or the firewalls' rules. */
+	namesClient: boolean;
 	namesGates: boolean;
 	namesRules: boolean;
 }
@@ -80,8 +81,9 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 			? strong(texts.failed(reasonOf(flight, texts)), 'bad')
 			: flight.isWaiting
 				? quiet(texts.under)
-				: strong(texts.answeredBy(texts.answerOf(flight)), 'good');
+				: strong(texts.answeredBy(flight.path.findLast(({ status }) => status > 0) ?? flight.path.at(-1)!), 'good');
 		outcome = paragraph([result], pad / 2);
+		if (!client && options.namesClient) write([quiet(texts.sentBy(flight))], pad / 2);
 	} else if (stages.length === 0) {
 		const { title, text } = replicas.inSwarm ? texts.noService : texts.noSwarm;
 		write([strong(title, 'ink')], pad / 4);
