@@ -13,6 +13,7 @@ import { reducePlacements, type Placement } from './reducers/placements.ts';
 import { reduceRaft, stopRaft, type RaftState } from './reducers/rafts.ts';
 import { reduceRequests, timeOutRequests, type RequestView } from './reducers/requests.ts';
 import { reduceRollouts, noRollouts, type Rollouts } from './reducers/rollouts.ts';
+import { reduceServiceOrders, type ServiceOrders } from './reducers/service-orders.ts';
 import { applyStoreChange, storeOf, type StoreView } from './reducers/stores.ts';
 import { reduceVersions, type KnownVersions } from './reducers/versions.ts';
 import { reduceVisits, type VisitorsView } from './reducers/visitors.ts';
@@ -102,6 +103,7 @@ export class ClusterView {
 	/** For each machine, the periods in which it was the leader or was down. */
 	readonly lifelines: Lifelines = new Map();
 	private readonly versions: KnownVersions = new Map();
+	private readonly orders: ServiceOrders = new Map();
 	/**
 	 * Task histories for the Rollout diagram. Undefined in a single manager's view, because a manager only stores the
 	 * latest task states.
@@ -269,8 +271,10 @@ export class ClusterView {
 				const store = storeOf(this.stores, event.where);
 				store.index = event.index;
 				store.term = event.term;
-				for (const change of event.changes)
-					applyStoreChange(store, reduceVersions(this.versions, store, change), this.gone);
+				for (const change of event.changes) {
+					const ordered = reduceServiceOrders(this.orders, store, change);
+					applyStoreChange(store, reduceVersions(this.versions, store, ordered), this.gone);
+				}
 				return;
 			}
 			case 'restart':

@@ -1,9 +1,9 @@
 import type { ClusterTexts } from '../en/cluster.ts';
 import { imageName, shortDigest } from '../../core/view/text/names.ts';
-import { explainedTask, type Occasion } from '../../core/view/replicas/explained-task.ts';
+import { explainedTask, timeLeft, type Occasion } from '../../core/view/replicas/explained-task.ts';
 import type { ReplicasViewModel } from '../../core/view/replicas/replicas.ts';
 import { byStack } from '../../core/view/stacks.ts';
-import type { TextTable } from './text-alternative.ts';
+import type { TextRow, TextTable } from './text-alternative.ts';
 import type { VolumeMark } from '../../core/view/replicas/volumes.ts';
 
 /** Maximum number of volumes to describe individually. Above this, the text only gives a count. */
@@ -55,6 +55,26 @@ export function verdictTables(view: ReplicasViewModel, occasion: Occasion, { rep
 		return { key, cells: [mark.machine, t.table.results[result], t.verdict(finding, choice, task.service)[0]!], seq };
 	});
 	return [{ caption: t.table.verdicts(task.name), head: t.table.verdictHead, rows }];
+}
+
+/** Lists the waits that the swarm is counting. */
+export function countdownTables(
+	view: ReplicasViewModel,
+	occasion: Occasion,
+	{ replicas: t }: ClusterTexts
+): TextTable[] {
+	const rowOf = (key: string, name: string, deadline: number | undefined, say: (ms: number) => string): TextRow[] => {
+		const ms = timeLeft(deadline, occasion);
+		return ms > 0 ? [{ key, cells: [name, say(ms)], seq: undefined }] : [];
+	};
+	const rows = [
+		...view.nodeRows.flatMap(({ key, mark, downAt }) => rowOf(key, mark.machine, downAt, (ms) => t.downIn(ms)[0]!)),
+		...view.nodeRows
+			.flatMap(({ tasks }) => tasks.filter(({ state }) => state === 'ready'))
+			.flatMap((task) => rowOf(task.id, task.name, task.startsAt, (ms) => t.line(task, task.startsAt - ms))),
+		...view.services.flatMap(({ id, name, update }) => rowOf(id, name, update?.nextAt, (ms) => t.nextIn(ms)[0]!))
+	];
+	return rows.length > 0 ? [{ caption: t.table.countdowns, head: t.table.countdownHead, rows }] : [];
 }
 
 export function serviceTables({ services }: ReplicasViewModel, { replicas, comma }: ClusterTexts): TextTable[] {

@@ -7,6 +7,7 @@ import { isWanted } from '../../core/view/task-states.ts';
 import {
 	applicationSentences,
 	containerTables,
+	countdownTables,
 	imageTables,
 	serviceTables,
 	verdictTables,
@@ -184,7 +185,8 @@ export function replicasText(view: ReplicasViewModel, language: Language, occasi
 		...containerTables(view, texts),
 		...imageTables(view, texts),
 		...volumeTables(volumes, texts),
-		...visitorTables(view, texts)
+		...visitorTables(view, texts),
+		...countdownTables(view, occasion, texts)
 	);
 	return {
 		sentence: replicasSentence(view, language, occasion),

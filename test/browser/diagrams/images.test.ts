@@ -11,9 +11,11 @@ test('a pushed image has the same digest on its node and in the registry', async
 	await page.evaluate(() => window.swarmlab.goto('offer'));
 	await chooseDiagram(page, 'replicas');
 	await openExtra(page, 'images');
-	const digest = await page.locator('.focus [data-images=registry] .digest').textContent();
-	expect(digest).toMatch(/^@[0-9a-f]{7}$/);
-	expect(await page.locator('.focus [data-images=mgr1] .digest').allTextContents()).toContain(digest);
+	const chipIn = (owner: string) =>
+		page.locator(`.focus [data-images=${owner}] [aria-label*="shop-web:v1, with digest"]`);
+	const digest = /digest ([0-9a-f]{7})\.$/.exec((await chipIn('registry').getAttribute('aria-label')) ?? '')?.[1];
+	expect(digest).toBeDefined();
+	expect(await chipIn('mgr1').getAttribute('aria-label')).toContain(digest);
 	await page.evaluate(() =>
 		window.swarmlab.run('docker run -d --name mine 127.0.0.1:5000/shop-web:v1', { node: 'mgr1' })
 	);

@@ -1,11 +1,14 @@
 // Lays out the Replicas diagram for each finished step and each story, in both languages. Nothing may overlap or leave the
 // picture, each moment marks what it names, and only a split moves anything within a story.
 import { afterAll, expect } from 'vitest';
+import { imagePlacer } from '../../../src/app/cluster/diagrams/replicas/image-rows.ts';
 import { replicasLayout, type ReplicasLayout } from '../../../src/app/cluster/diagrams/replicas/replicas-layout.ts';
 import { sceneOf, type Scene } from '../../../src/app/cluster/diagrams/replicas/scene.ts';
+import { framesFor } from '../../../src/app/cluster/diagrams/rows/frame.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import type { Moment } from '../../../src/core/view/moments/story.ts';
+import { withImages } from '../../../src/core/view/replicas/images.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { layoutProblems, momentProblems, placesIn } from '../../app/cluster/diagrams/replicas-problems.ts';
@@ -62,6 +65,35 @@ export function checkReplicasStills(all: readonly Moment[], frames: readonly Clu
 	);
 }
 
+/** Checks that the images fit, that no row moves for them, and that each machine names one of those that it has. */
+function imageProblems(plain: ReplicasViewModel, cluster: ClusterView): string[] {
+	const view = withImages(plain, cluster);
+	const { machines, isRelevant } = view.images!;
+	return LANGUAGES.flatMap((language) =>
+		(['stage', 'editor'] as const).flatMap((size) => {
+			const texts = CLUSTER_TEXTS[language];
+			const [width, height] = SIZES[size];
+			const scene = sceneOf(view, { now: view.now, texts });
+			const options = { width, height, texts, fills: true };
+			const layout = replicasLayout([scene], { ...options, images: imagePlacer(view.images!, texts) })(scene);
+			const { rows } = framesFor([view], options)(view);
+			const unnamed = layout.rows.filter(
+				({ node: { mark }, images }) =>
+					!mark.isFormer &&
+					machines.get(mark.machine)?.some(isRelevant) &&
+					!images.some(({ label }) => label.startsWith(mark.machine))
+			);
+			return [
+				...layoutProblems(layout),
+				...(layout.rows.every(({ y, height }, i) => y === rows[i]!.y && height === rows[i]!.height)
+					? []
+					: ['rows move']),
+				...unnamed.map(({ node }) => `${node.mark.machine} shows no image`)
+			].map((problem) => `images, ${size}, ${language}: ${problem}`);
+		})
+	);
+}
+
 /** Returns the checker of finished steps for one test file, which prints its counts at the end. */
 export function replicasLayoutChecks(): Checker {
 	const counts = { steps: 0, stage: 0, editor: 0, phone: 0 };
@@ -85,6 +117,7 @@ export function replicasLayoutChecks(): Checker {
 					return [];
 				}
 			);
+			if (lesson.steps[index]!.show.includes('images')) problems.push(...imageProblems(view, world.view));
 			expect.soft(problems, `Replicas after ${lesson.steps[index]!.id}`).toEqual([]);
 			counts.steps++;
 			for (const size of tooHigh) counts[size]++;

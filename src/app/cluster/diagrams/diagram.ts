@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
-import type { StillOf } from '../../../core/view/moments/story.ts';
+import type { Moment, StillOf } from '../../../core/view/moments/story.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { diagramModule } from './diagram-table.ts';
 
@@ -32,6 +32,8 @@ export interface DiagramProps {
 	beliefs?: boolean;
 	/** Set while `source` is a moment of a story. */
 	still?: StillOf<ClusterView> | undefined;
+	/** The moments of the current story that have only just happened, for the live diagram to point out. */
+	recent?: readonly Moment[] | undefined;
 	/** True while a prediction is open, whose answer the diagram mustn't explain. */
 	isAsked?: boolean;
 	/** Subscribes to new batches of trace events, for animations. Returns a function that unsubscribes. */

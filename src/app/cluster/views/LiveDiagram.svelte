@@ -1,7 +1,10 @@
 <!-- @component Renders one diagram with the live state of a session. -->
 <script lang="ts">
+	import { untrack } from 'svelte';
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
+	import { momentsOf } from '../explanation/moments.svelte.ts';
+	import { recentMoments } from '../explanation/recent-moments.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
@@ -38,6 +41,14 @@
 		return { moments: shown.story.moments, index: shown.index, frames: shown.frames };
 	});
 	let isAsked = $derived(workspace.step() !== undefined && lessonNav.guide.isAsked);
+	let latest = $derived.by(() => {
+		// A manager's view only shows what that manager knows.
+		const isLive = name === 'replicas' && !session.selection.still && source.cluster.seenBy === '';
+		return isLive ? recentMoments(momentsOf(session).news?.story, now, speed) : [];
+	});
+	// The story is built anew after every event, so only pass it on when it has other moments.
+	let latestKey = $derived(latest.map(({ at, statement }) => `${at.seq} ${statement.is}`).join());
+	let recent = $derived(latestKey === '' ? undefined : untrack(() => latest));
 
 	const watch: DiagramProps['watch'] = (watcher) => session.facts.watch(watcher);
 
@@ -66,6 +77,7 @@
 		{log}
 		{beliefs}
 		{still}
+		{recent}
 		{isAsked}
 		{watch}
 		{onpick}

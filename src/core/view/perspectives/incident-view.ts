@@ -29,6 +29,7 @@ export function incidentView(view: ClusterView, viewer?: string): ClusterView {
 		images: noImages(),
 		lessonLabels: new Set(),
 		placements: new Map(),
+		startsAt: new Map(),
 		stores,
 		journeys: incidentJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)

@@ -5,7 +5,22 @@ export interface Occasion {
 	moment?: Moment | undefined;
 	/** True while a prediction is open, whose answer mustn't be explained. */
 	isAsked?: boolean | undefined;
+	/** The virtual time from which countdowns count. Without it, there are none. */
+	now?: number | undefined;
 }
+
+/** Returns the virtual ms until a deadline, rounded up to whole seconds, or 0 if it has no countdown. */
+export function timeLeft(deadline: number | undefined, { now = Infinity, isAsked }: Occasion): number {
+	return deadline === undefined || isAsked ? 0 : Math.max(0, Math.ceil((deadline - now) / 1000) * 1000);
+}
+
+/** Returns the time at which the last countdown ends, or 0. */
+export const lastDeadline = ({ nodeRows, services }: ReplicasViewModel): number =>
+	Math.max(
+		0,
+		...nodeRows.map(({ downAt = 0, tasks }) => tasks.reduce((last, { startsAt }) => Math.max(last, startsAt), downAt)),
+		...services.map(({ update }) => update?.nextAt ?? 0)
+	);
 
 /**
  * Returns the task for which each node shows the scheduler's verdict: the one that a moment is deciding about, or else

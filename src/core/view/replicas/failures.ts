@@ -1,4 +1,5 @@
 import type { ServiceSummary, TaskSummary } from '../../trace-events.ts';
+import type { ClusterView } from '../cluster.ts';
 import { groupBy } from '../group-by.ts';
 import { templateKey } from '../versions.ts';
 
@@ -9,14 +10,14 @@ const STAYS_MS = 60_000;
  * Returns the failed tasks that are still relevant to a service. A failure is dropped when:
  * - a newer version is deployed, unless that's a rollback,
  * - a replacement starts on the same node,
- * - it's over a minute old and a replacement has started on another node, or
+ * - it's over a minute old or from an earlier lesson step, and a replacement has started on another node, or
  * - it's only reported after its replacement has started, as when a lost node comes back.
  */
 export function currentFailures(
 	service: ServiceSummary,
 	tasks: readonly TaskSummary[],
 	hasFailed: (task: TaskSummary) => boolean,
-	now: number
+	{ now, step }: Pick<ClusterView, 'now' | 'step'>
 ): TaskSummary[] {
 	const failed = new Set(tasks.filter(hasFailed));
 	if (failed.size === 0) return [];
@@ -41,6 +42,8 @@ export function currentFailures(
 			);
 		if (later.some(({ state, stateAt }) => state !== 'failed' && state !== 'rejected' && stateAt < task.stateAt))
 			return false;
-		return later.length === 0 || (isRecent && later.every(({ nodeId }) => nodeId !== task.nodeId));
+		return (
+			later.length === 0 || (isRecent && task.stateAt >= step.at && later.every(({ nodeId }) => nodeId !== task.nodeId))
+		);
 	});
 }

@@ -14,6 +14,10 @@ export interface ImagesView {
 	registries: RegistryMark[];
 	/** The registry passwords that each machine holds. */
 	logins: ReadonlyMap<string, LoginMark[]>;
+	/** Returns false for an image from Docker Hub, unless the cluster has no images of the learner's own. */
+	isRelevant: (image: ImageName) => boolean;
+	/** Returns true if the image's name stands for different digests in different places. */
+	needsDigest: (image: ImageName) => boolean;
 }
 
 export interface LoginMark {
@@ -66,12 +70,24 @@ export function imagesView(view: ClusterView): ImagesView {
 		/^[^/.:]*[.:][^/]*\//.test(repository) ? 0 : digest === '' ? 1 : 2;
 	const sorted = (names: ImageName[]): ImageName[] =>
 		[...names].reverse().sort((a, b) => rank(a) - rank(b) || byName(imageName(b), imageName(a)));
+	const local = [...images.machines.values()].flat();
+	const hasOwn = local.some((image) => rank(image) < 2);
+	const known = [...local, ...registries.flatMap((one) => one.images), ...[...used.values()].map(({ image }) => image)];
+	const pushed = groupBy(
+		known.filter(({ digest }) => digest !== ''),
+		lastName
+	);
 	return {
+		isRelevant: (image) => !hasOwn || rank(image) < 2,
+		needsDigest: (image) => new Set(pushed.get(lastName(image))?.map(({ digest }) => digest)).size > 1,
 		machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])),
 		registries,
 		logins: groupBy(loginsOf(view), ({ machine }) => machine)
 	};
 }
+
+/** Returns an image's name without its registry, which a registry's own list leaves out. */
+const lastName = (image: ImageName): string => imageName(image).replace(/^.*\//, '');
 
 const registryOf = (image: string): string => /^([^/.:]*[.:][^/]*)\//.exec(image)?.[1] ?? 'docker.io';
 

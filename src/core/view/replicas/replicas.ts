@@ -11,6 +11,7 @@ import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
 import { shortDigest, shortId } from '../text/names.ts';
 import { reservationsByNode, usedLabels, type Reservations } from './constraints.ts';
+import { downAt, nextBatchAt } from './countdowns.ts';
 import { managerLinks, type ManagerLink } from './links.ts';
 import type { Placement } from '../reducers/placements.ts';
 import { currentFailures } from './failures.ts';
@@ -116,6 +117,8 @@ export interface UpdateProgress {
 	updated: number;
 	underWay: number;
 	isRollback: boolean;
+	/** When the next tasks will be replaced, if the update is waiting out its delay. */
+	nextAt?: number | undefined;
 }
 
 export interface NodeRow {
@@ -124,6 +127,8 @@ export interface NodeRow {
 	/** True for a machine outside the cluster, such as the learner's laptop. */
 	isOutside: boolean;
 	link: ManagerLink;
+	/** When the leader will mark the node Down, if it's silent. */
+	downAt?: number | undefined;
 	/** The index of the machine's side in `sidesOf`, or -1 if there's no partition. */
 	side: number;
 	/** The node's labels that affect where tasks go, such as 'zone=east'. */
@@ -227,7 +232,7 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 	const bands = services.map((service) => bandOf(view, service, index, marks, done));
 	const failed = new Set(marks.filter(hasFailed).map(({ id }) => id));
 	const failures = services.flatMap((service) =>
-		currentFailures(service, index.tasks.get(service.id) ?? [], ({ id }) => failed.has(id), view.now)
+		currentFailures(service, index.tasks.get(service.id) ?? [], ({ id }) => failed.has(id), view)
 	);
 	const open = { done, failures: new Set(failures.map(({ id }) => id)) };
 	const nodeRows = rowsOf(view, store, services, marks, shapeOf, open);
@@ -364,9 +369,12 @@ function rowsOf(
 	});
 	for (const node of nodes) {
 		const mark = markMachine(view, node.hostname || node.id.slice(0, 8), node, shapeOf);
+		const place = placeOf(mark);
+		const isSilent = isUnnoticed(mark) || (place.link === 'network' && mark.state !== 'down');
 		nodeRows.push({
 			key: node.id,
-			...placeOf(mark),
+			...place,
+			downAt: isSilent ? downAt(view, node.id) : undefined,
 			labels: labelsOf(node),
 			reservations: reservations.get(node.id),
 			volumes: mark.isFormer ? [] : volumesOn(view, mark.machine, services),
@@ -555,6 +563,7 @@ function bandOf(
 	// Since Docker 20.10, `docker service ls` also counts tasks on nodes that are down.
 	const countsDownNodes = parseInt(view.machines.get(view.leader()?.machine ?? '')?.era ?? '') >= 20;
 	const updated = slots.filter((cell) => cell.isUpdated).length;
+	const underWay = slots.filter((cell) => cell.underWay).length;
 	const pace = service.updateConfig;
 	return {
 		id: service.id,
@@ -586,8 +595,10 @@ function bandOf(
 						image: service.keepsImage ? '' : shortImage(service.image),
 						config: isRollback ? service.rollbackConfig : service.updateConfig,
 						updated,
-						underWay: slots.filter((cell) => cell.underWay).length,
-						isRollback
+						underWay,
+						isRollback,
+						// The delay also follows the last batch.
+						nextAt: updated + underWay < slots.length ? nextBatchAt(view, service.id) : undefined
 					}
 				: undefined,
 		seq: view.seqOf(`service ${service.id}`) ?? marks.find((mark) => mark.service === service.name)?.seq

@@ -11,6 +11,7 @@ export const images = {
 	notPushed: 'not pushed',
 	more: (n: number): string => `and ${n} more`,
 	registry: 'Registry',
+	registryOn: (machine: string): string => `Registry on ${machine}`,
 	where: ({ name, machine }: RegistryMark): string => (machine === '' ? name : `${name} on ${machine}`),
 	label: (image: ImageName, where: string): string =>
 		`${where} has the image ${imageName(image)}, ${image.digest === '' ? "which hasn't been pushed" : `with digest ${shortDigest(image)}`}.`,

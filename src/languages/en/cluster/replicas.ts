@@ -8,7 +8,7 @@ import { isEnded } from '../../../core/view/task-states.ts';
 import { groupByState, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { batch, count, lasting, list, listSome } from './phrases.ts';
-import { verdict } from './verdicts.ts';
+import { chosen, verdict } from './verdicts.ts';
 
 export const replicas = {
 	name: 'Replicas diagram',
@@ -22,6 +22,12 @@ export const replicas = {
 	side: (index: number): string => `side ${sideLetter(index)}`,
 	free: (reservations: Reservations): string => `${freeText(reservations)} free`,
 	verdict,
+	chosen,
+	/** Labels the tasks on a machine that something has just happened to. */
+	tagged: (tasks: readonly string[], tag: string): string => `${listSome(tasks)}: ${tag.toLowerCase()}`,
+	/** The countdowns of a silent node and of an update's delay, longest first. */
+	downIn: (ms: number): string[] => [`no heartbeat: Down in ${lasting(ms)}`, `Down in ${lasting(ms)}`],
+	nextIn: (ms: number): string[] => [`next batch in ${lasting(ms)}`, `next in ${lasting(ms)}`, lasting(ms)],
 	/** Describes a swarm whose last manager has left. */
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>
@@ -280,6 +286,8 @@ export const replicas = {
 		verdicts: (task: string): string => `What the scheduler found for ${task}`,
 		verdictHead: ['Node', 'Result', 'Finding'],
 		results: { chosen: 'chosen', suitable: 'suitable', refused: 'ruled out' },
+		countdowns: 'Countdowns',
+		countdownHead: ['Name', 'What happens next'],
 		nodes: 'Nodes',
 		nodeHead: ['Node', 'Status', 'Address']
 	}

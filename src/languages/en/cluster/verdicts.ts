@@ -52,3 +52,16 @@ export function verdict(finding: NodeFinding, choice: SchedulerChoice | undefine
 	if (choice.kind === 'turn') return [`${numbers[0]}: next in turn`, `${numbers[1]}: next in turn`, 'next in turn'];
 	return [`${numbers[0]}: the fewest`, `${numbers[1]}: the fewest`, ...numbers.slice(1)];
 }
+
+/** Says why the scheduler has just chosen a node, longest first. */
+export function chosen(task: string, { kind }: SchedulerChoice): string[] {
+	const why = {
+		only: 'the only suitable node',
+		global: 'one task on every node',
+		random: 'a tie, drawn at random',
+		turn: 'next in turn',
+		fewest: 'it had the fewest',
+		'fewest in all': 'it had the fewest in all'
+	}[kind];
+	return [`chosen for ${task}: ${why}`, `chosen for ${task}`, 'chosen'];
+}

@@ -1,6 +1,6 @@
 import { siteName, visitReason } from '../../../core/view/text/visit-reason.ts';
 import type { VisitCounts } from '../../../core/view/reducers/visitors.ts';
-import type { TickRange, VisitorsStrip } from '../../../core/view/requests/visitors.ts';
+import { hasEarlierFailures, type TickRange, type VisitorsStrip } from '../../../core/view/requests/visitors.ts';
 import { clock } from '../../../core/view/text/common.ts';
 import { count, lasting } from './phrases.ts';
 
@@ -13,19 +13,21 @@ export const visitors = {
 	 * Returns the status next to the traffic chart: an emphasised prefix, and the rest. The explanation line gives the
 	 * reason for failures.
 	 */
-	status({ state, counts, forMs }: VisitorsStrip): [string, string] {
+	status({ state, counts, forMs, ticks }: VisitorsStrip): [string, string] {
 		const numbers = visitors.count(counts);
 		if (state === 'stopped') return ['', counts.total > 0 ? `Stopped: ${numbers}` : 'Stopped'];
 		if (state === 'waiting') return ['', 'Waiting for the first response'];
 		if (state === 'failing') return [`Failing for ${lasting(Math.max(1000, forMs))}: `, numbers];
 		if (state === 'flaky') return ['Failing now and then: ', numbers];
-		return ['', counts.failed === 0 ? 'All requests succeed' : `Working again: ${numbers}`];
+		if (counts.failed > 0) return ['', `Working again: ${numbers}`];
+		return ['', `All requests succeed${hasEarlierFailures(ticks) ? ', but some failed in an earlier step' : ''}`];
 	},
-	briefStatus({ state, counts: { failed, total } }: VisitorsStrip): [string, string] {
+	briefStatus({ state, counts: { failed, total }, ticks }: VisitorsStrip): [string, string] {
 		if (state === 'waiting') return ['', 'Waiting'];
 		const numbers = `${failed} of ${total} failed`;
 		if (state === 'failing' || state === 'flaky') return [numbers, ''];
-		return ['', failed > 0 ? numbers : state === 'stopped' ? 'Stopped' : 'All succeed'];
+		const served = hasEarlierFailures(ticks) ? 'All succeed again' : 'All succeed';
+		return ['', failed > 0 ? numbers : state === 'stopped' ? 'Stopped' : served];
 	},
 	reason: visitReason,
 	why: 'Why?',

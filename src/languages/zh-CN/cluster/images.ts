@@ -10,6 +10,7 @@ export const images: ClusterTexts['images'] = {
 	notPushed: '未推送',
 	more: (n: number): string => `还有 ${n} 个`,
 	registry: '镜像仓库',
+	registryOn: (machine) => `${machine} 上的镜像仓库`,
 	where: ({ name, machine }: RegistryMark): string => (machine === '' ? name : `${machine} 上的 ${name}`),
 	label: (image: ImageName, where: string): string =>
 		`${where} 有镜像 ${imageName(image)}，${image.digest === '' ? '还没有推送' : `摘要是 ${shortDigest(image)}`}。`,

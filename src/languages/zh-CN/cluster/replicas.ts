@@ -6,8 +6,8 @@ import { isEnded } from '../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { groupByState, MAX_NAMES, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
-import { batch, lasting, list, pad } from './phrases.ts';
-import { verdict } from './verdicts.ts';
+import { batch, lasting, list, listSome, pad } from './phrases.ts';
+import { chosen, verdict } from './verdicts.ts';
 
 export const replicas: ClusterTexts['replicas'] = {
 	name: '副本图',
@@ -19,6 +19,10 @@ export const replicas: ClusterTexts['replicas'] = {
 	side: (index) => `${sideLetter(index)} 侧`,
 	free: (reservations) => `剩余 ${freeText(reservations)}`,
 	verdict,
+	chosen,
+	tagged: (tasks, tag) => `${listSome(tasks).trimEnd()}：${tag}`,
+	downIn: (ms) => [`没有心跳，${lasting(ms)}后标记为 Down`, `${lasting(ms)}后 Down`],
+	nextIn: (ms) => [`${lasting(ms)}后轮到下一批`, `${lasting(ms)}后继续`, lasting(ms)],
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>
 			running > 0 ? `${machine} 上还有 ${running} 个容器在运行。` : `${machine} 仍是它的成员。`
@@ -248,6 +252,8 @@ export const replicas: ClusterTexts['replicas'] = {
 		verdicts: (task) => `调度器为 ${task} 检查节点的结果`,
 		verdictHead: ['节点', '结果', '原因'],
 		results: { chosen: '选中', suitable: '合适', refused: '排除' },
+		countdowns: '倒计时',
+		countdownHead: ['名称', '接下来'],
 		nodes: '节点',
 		nodeHead: ['节点', '状态', '地址']
 	}

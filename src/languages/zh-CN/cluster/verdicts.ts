@@ -43,3 +43,15 @@ export function verdict(finding: NodeFinding, choice: SchedulerChoice | undefine
 	if (choice.kind === 'turn') return [`${numbers[0]}：轮到它了`, `${numbers[1]}：轮到它了`, '轮到它了'];
 	return [`${numbers[0]}：最少`, `${numbers[1]}：最少`, ...numbers.slice(1)];
 }
+
+export function chosen(task: string, { kind }: SchedulerChoice): string[] {
+	const why = {
+		only: '只有它合适',
+		global: '每个节点一个任务',
+		random: '并列，随机选中',
+		turn: '轮到它了',
+		fewest: '原有的副本最少',
+		'fewest in all': '原有的任务总数最少'
+	}[kind];
+	return [`${task} 分到这里：${why}`, `${task} 分到这里`, '选中'];
+}

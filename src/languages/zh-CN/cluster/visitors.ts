@@ -1,4 +1,4 @@
-import type { TickRange, VisitorsStrip } from '../../../core/view/requests/visitors.ts';
+import { hasEarlierFailures, type TickRange, type VisitorsStrip } from '../../../core/view/requests/visitors.ts';
 import { clock } from '../../../core/view/text/common.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { lasting } from './phrases.ts';
@@ -9,19 +9,21 @@ export const visitors: ClusterTexts['visitors'] = {
 	name: (site: string): string => `访客对${siteName(site)} 的请求`,
 	count: ({ failed, total, isOfStep }) =>
 		`${isOfStep ? '这一步的 ' : ''}${total} 个请求${failed === 0 ? '全部成功' : `中有 ${failed} 个失败`}`,
-	status({ state, counts, forMs }: VisitorsStrip): [string, string] {
+	status({ state, counts, forMs, ticks }: VisitorsStrip): [string, string] {
 		const numbers = visitors.count(counts);
 		if (state === 'stopped') return ['', counts.total > 0 ? `已停止：${numbers}` : '已停止'];
 		if (state === 'waiting') return ['', '正在等待第一个响应'];
 		if (state === 'failing') return [`已故障 ${lasting(Math.max(1000, forMs))}：`, numbers];
 		if (state === 'flaky') return ['时好时坏：', numbers];
-		return ['', counts.failed === 0 ? '所有请求都成功' : `已恢复正常：${numbers}`];
+		if (counts.failed > 0) return ['', `已恢复正常：${numbers}`];
+		return ['', `所有请求都成功${hasEarlierFailures(ticks) ? '，但之前的步骤里有过失败' : ''}`];
 	},
-	briefStatus({ state, counts: { failed, total } }) {
+	briefStatus({ state, counts: { failed, total }, ticks }) {
 		if (state === 'waiting') return ['', '等待响应'];
 		const numbers = `失败 ${failed}/${total}`;
 		if (state === 'failing' || state === 'flaky') return [numbers, ''];
-		return ['', failed > 0 ? numbers : state === 'stopped' ? '已停止' : '全部成功'];
+		const served = hasEarlierFailures(ticks) ? '已恢复正常' : '全部成功';
+		return ['', failed > 0 ? numbers : state === 'stopped' ? '已停止' : served];
 	},
 	reason,
 	why: '查看原因',

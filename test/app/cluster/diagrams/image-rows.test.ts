@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 import { imagePlacer } from '../../../../src/app/cluster/diagrams/replicas/image-rows.ts';
 import type { ImagesView } from '../../../../src/core/view/replicas/images.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
@@ -10,6 +9,8 @@ const images = [
 	{ repository: `${registry}/redis`, tag: 'latest', digest: '' }
 ];
 const view: ImagesView = {
+	isRelevant: ({ repository }) => repository !== 'nginx',
+	needsDigest: () => false,
 	machines: new Map([['moby', images]]),
 	registries: [
 		{
@@ -24,23 +25,27 @@ const view: ImagesView = {
 	logins: new Map([['moby', [{ machine: 'moby', registry, service: '' }]]])
 };
 
-it.each(['en', 'zh-CN'] as const)(
-	'puts images and logins on one line, and wraps them if it is narrow (%s)',
-	(language) => {
-		const placer = imagePlacer(view, CLUSTER_TEXTS[language]);
-		expect(placer.onNode('moby', 1000).height).toBeLessThan(24);
-		for (const width of [110, 220, 400, 1000]) {
-			const lists = [placer.onNode('moby', width), ...placer.registries(width)];
-			expect(lists.map(({ labels }) => labels.findLast(({ kind }) => kind.endsWith('key'))?.kind)).toEqual([
-				'key',
-				'no key'
-			]);
-			for (const { labels, images: boxes, height } of lists) {
-				for (const { x, y, text } of labels)
-					expect([x + textWidth(text, 11.5) <= width, y <= height], text).toEqual([true, true]);
-				for (const box of boxes)
-					expect([box.x + box.width <= width, box.y + box.height <= height]).toEqual([true, true]);
-			}
+it.each(['en', 'zh-CN'] as const)('keeps chips and their words inside any width (%s)', (language) => {
+	const placer = imagePlacer(view, CLUSTER_TEXTS[language]);
+	expect(placer.onNode('moby', 1000)[0]!.map(({ height }) => height)).toEqual([17, 17]);
+	for (const width of [110, 220, 400, 1000]) {
+		const [sheet] = placer.registries(width);
+		const lists = [...placer.onNode('moby', width), sheet!.chips];
+		expect(lists.map((chips) => chips.at(-1)!.icon).slice(-2)).toEqual(['key', 'no key']);
+		for (const box of [...lists.flat(), sheet!]) {
+			expect(box.width).toBeLessThanOrEqual(width);
+			for (const { x, y, width, height, text } of box.labels)
+				expect([x + width <= box.width, y + height <= box.height], text).toEqual([true, true]);
 		}
 	}
-);
+});
+
+it('only shows the images that matter, and a digest only if the name is ambiguous', () => {
+	const wordsIn = (images: ImagesView): string[] =>
+		imagePlacer(images, CLUSTER_TEXTS.en)
+			.onNode('moby', 1000)[1]!
+			.flatMap(({ labels }) => labels.map(({ text }) => text));
+	expect(wordsIn(view)).toEqual(['redis:latest', 'not pushed', 'logged in']);
+	expect(wordsIn({ ...view, isRelevant: () => true })).not.toContain('@0a1b2c3');
+	expect(wordsIn({ ...view, isRelevant: () => true, needsDigest: () => true })).toContain('@0a1b2c3');
+});

@@ -28,10 +28,11 @@ function problemsWithin(frame: Named, parts: readonly Named[]): string[] {
 }
 
 export function layoutProblems(layout: ReplicasLayout): string[] {
-	const { rows, panel, wires, frame, width, height } = layout;
+	const { rows, panel, wires, frame, registries, width, height } = layout;
 	const boxes = [
 		...rows.map((row) => ({ ...row, text: row.scene.node.mark.machine })),
 		{ ...panel, text: 'the panel' },
+		...registries.map((sheet) => ({ ...sheet, text: sheet.key })),
 		...frame.splits.map(({ label }) => label)
 	];
 	const problems = problemsWithin({ x: 0, y: 0, width, height, text: 'the picture' }, boxes);
@@ -50,7 +51,7 @@ export function layoutProblems(layout: ReplicasLayout): string[] {
 		problems.push(
 			...problemsWithin({ ...row, text: row.scene.node.mark.machine }, [
 				...relative,
-				...[...row.tasks, ...row.volumes].map(named)
+				...[...row.tasks, ...row.volumes, ...row.images].map(named)
 			])
 		);
 		const wire = wires.find(({ key }) => key === row.key);
@@ -74,7 +75,13 @@ export function layoutProblems(layout: ReplicasLayout): string[] {
 		...waiting.map(named)
 	]);
 	problems.push(...problemsWithin({ ...panel, text: 'the panel' }, [...panel.labels, ...icons, ...parts]));
-	for (const item of [...tasksIn(layout), ...rows.flatMap(({ volumes }) => volumes)])
+	for (const { key, labels, chips, ...sheet } of registries)
+		problems.push(...problemsWithin({ ...sheet, x: 0, y: 0, text: key }, [...labels, ...chips.map(named)]));
+	for (const item of [
+		...tasksIn(layout),
+		...rows.flatMap(({ volumes, images }) => [...volumes, ...images]),
+		...registries.flatMap(({ chips }) => chips)
+	])
 		problems.push(...problemsWithin(named(item), moved(item.labels, item)));
 	return problems;
 }

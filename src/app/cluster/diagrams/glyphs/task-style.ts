@@ -27,17 +27,3 @@ const PROGRESS: Readonly<Record<string, number>> = {
 	ready: 0.55,
 	starting: 0.8
 };
-
-/** How long a new task is highlighted, in real ms. */
-const HIGHLIGHT_MS = 2400;
-/**
- * Caps the speed factor for highlighting new tasks. Without the cap, tasks that are minutes old would count as new at
- * high speeds.
- */
-const MAX_SPEED_FACTOR = 4;
-
-/** Returns true if the task started recently enough to be highlighted. */
-export function isNewTask(task: TaskMark, now: number, speed: number): boolean {
-	if (task.isPlain || task.stopping || (task.state !== 'running' && task.state !== 'starting')) return false;
-	return now - task.since < HIGHLIGHT_MS * Math.min(MAX_SPEED_FACTOR, Math.max(1, speed));
-}

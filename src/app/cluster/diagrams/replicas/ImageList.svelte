@@ -1,106 +1,68 @@
-<!-- @component Lists the images of a node or a registry, with their tags and digests, and who has a password. -->
+<!-- @component Draws the chips of a node's or a registry's images, and of who has a password. -->
 <script lang="ts">
-	import { translate, type Point } from '../motion.ts';
-	import { KEY_WIDTH, type ImageLabel, type ImageRows } from './image-rows.ts';
+	import Labels from '../glyphs/Labels.svelte';
+	import type { Box } from '../layout/boxes.ts';
+	import { translate } from '../motion.ts';
+	import type { Chip, RegistrySheet } from './image-rows.ts';
 
-	let { rows, isRegistry = false }: { rows: ImageRows & Point; isRegistry?: boolean } = $props();
-	const KEY = 'M6.5 0a2.75 2.75 0 1 1-5.5 0 2.75 2.75 0 1 1 5.5 0H14v3M11 0v2.25';
-	const STRIKE = 'M3 6 12-6';
+	interface Props {
+		/** The machine that has the chips, or 'registry'. */
+		owner: string;
+		chips: readonly (Chip & Box)[];
+		sheet?: RegistrySheet & Box;
+	}
+
+	let { owner, chips, sheet }: Props = $props();
+	const KEY = 'M9.5 8.5a2.25 2.25 0 1 1-4.5 0 2.25 2.25 0 1 1 4.5 0H17v2.5M14 8.5v2';
+	const ICONS: Readonly<Record<Chip['icon'], string>> = {
+		image: 'M6 7l5-2.5L16 7l-5 2.5zM6 10l5 2.5 5-2.5',
+		key: KEY,
+		'no key': `${KEY}M7 14l8-11`
+	};
 </script>
 
-{#snippet texts(labels: ImageLabel[])}
-	{#each labels as { kind, text, x, y }, i (i)}
-		{#if kind === 'key' || kind === 'no key'}
-			<path
-				class={kind}
-				d={kind === 'key' ? KEY : `${KEY}${STRIKE}`}
-				transform={translate({ x: x - KEY_WIDTH, y: y - 4 })}
-			/>
-		{/if}
-		<text class={kind} {x} {y}>{text}</text>
-	{/each}
-{/snippet}
-
-<g transform={translate(rows)} data-images={isRegistry ? 'registry' : rows.key}>
-	{#if isRegistry}
-		<rect class="sheet" width={rows.width} height={rows.height} rx="6" />
-	{:else}
-		<line x2={rows.width} />
+<g transform={sheet && translate(sheet)} data-images={owner}>
+	{#if sheet}
+		<rect class="sheet" width={sheet.width} height={sheet.height} rx="6" />
+		<Labels labels={sheet.labels} />
 	{/if}
-	{@render texts(rows.labels)}
-	{#each rows.images as image, i (i)}
-		<g
-			class="image"
-			transform={translate(image)}
-			data-mark="image {rows.key} {i}"
-			role="graphics-symbol"
-			aria-label={image.label}
-		>
-			{@render texts(image.labels)}
-			<rect class="ring" x="-3" width={image.width + 6} height={image.height} rx="4" />
+	{#each chips as { key, icon, label, labels, ...box } (key)}
+		<g class="chip" transform={translate(box)} data-mark="image {key}" role="graphics-symbol" aria-label={label}>
+			<rect width={box.width} height={box.height} rx="8.5" />
+			<path class:bad={icon === 'no key'} d={ICONS[icon]} />
+			<Labels {labels} />
 		</g>
 	{/each}
 </g>
 
 <style>
-	.sheet {
+	rect {
 		fill: var(--sunk);
 		stroke: var(--line-2);
 	}
 
-	line {
-		stroke: var(--line);
-	}
-
-	text {
-		fill: var(--ink-2);
-		font: 500 11.5px/1 var(--sans);
-		pointer-events: none;
+	.sheet {
+		fill: var(--panel);
 	}
 
 	path {
 		fill: none;
-		stroke: var(--ink);
-		stroke-width: 1.4;
+		stroke: var(--ink-2);
+		stroke-width: 1.2;
 		stroke-linecap: round;
 		stroke-linejoin: round;
 	}
 
-	path.no {
+	.bad {
 		stroke: var(--bad-ink);
 	}
 
-	.title,
-	text.key {
-		fill: var(--ink);
-		font-weight: 600;
-	}
-
-	text.no {
-		fill: var(--bad-ink);
-	}
-
-	.name,
-	.digest {
-		font-family: var(--mono);
-	}
-
-	.name {
-		fill: var(--ink);
-	}
-
-	.image {
+	.chip {
 		outline: none;
 	}
 
-	.ring {
-		display: none;
-		fill: none;
+	.chip:focus-visible > rect {
 		stroke: var(--focus);
 		stroke-width: 2;
-	}
-
-	.image:focus-visible > .ring {
-		display: inline;
 	}
 </style>

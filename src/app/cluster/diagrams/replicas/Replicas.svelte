@@ -3,6 +3,7 @@
 -->
 <script lang="ts">
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
+	import { lastDeadline } from '../../../../core/view/replicas/explained-task.ts';
 	import { replicasView, type ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
@@ -23,6 +24,7 @@
 		machines,
 		images = false,
 		still,
+		recent,
 		isAsked,
 		onpick,
 		onmenu
@@ -43,9 +45,17 @@
 	let clusters = $derived(still?.frames);
 	let frames = $derived(clusters?.map(viewOf));
 	let moment = $derived(still?.moments[still.index]);
+	let deadline = $derived(lastDeadline(view));
+	/** The time for the text's countdowns. It only changes once a second, and only while there are any. */
+	let countdownNow = $derived(now < deadline ? Math.floor(now / 1000) * 1000 : undefined);
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => replicasText(view, language, { moment, isAsked })}>
+<DrawingOrText
+	{form}
+	{narrow}
+	{onpick}
+	textAlternative={() => replicasText(view, language, { moment, isAsked, now: countdownNow })}
+>
 	{#snippet drawn(size)}
 		<ReplicasDiagram
 			{view}
@@ -54,6 +64,7 @@
 			{playing}
 			size={form === 'low' ? 'focus' : size}
 			still={still && frames && { ...still, frames }}
+			{recent}
 			{isAsked}
 			{language}
 			onfocus={onpick}

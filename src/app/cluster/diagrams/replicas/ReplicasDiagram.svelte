@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
+	import type { Moment } from '../../../../core/view/moments/story.ts';
 	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { replicasSentence } from '../../../../languages/narration/text-alternative.ts';
@@ -11,7 +12,6 @@
 	import Empty from '../frame/Empty.svelte';
 	import { inBatches } from '../frame/in-batches.svelte.ts';
 	import Patterns from '../glyphs/Patterns.svelte';
-	import { isNewTask } from '../glyphs/task-style.ts';
 	import type { Box } from '../layout/boxes.ts';
 	import { IMAGES } from '../lazy.ts';
 	import type { Point } from '../motion.ts';
@@ -28,6 +28,8 @@
 	interface Props extends DrawingProps<ReplicasViewModel> {
 		/** True while a prediction is open, whose answer the diagram mustn't explain. */
 		isAsked?: boolean | undefined;
+		/** The moments that have only just happened. */
+		recent?: readonly Moment[] | undefined;
 	}
 
 	/**
@@ -41,7 +43,7 @@
 	/** A task that appears within this many virtual ms of its creation comes along the wire. */
 	const FRESH_MS = 2000;
 
-	let { view, now, speed, playing, size, language, still, isAsked = false, onfocus, onmenu }: Props = $props();
+	let { view, now, speed, playing, size, language, still, recent, isAsked = false, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
 	// svelte-ignore state_referenced_locally
 	const space = new RowSpace(size, () => still?.frames ?? [view]);
@@ -56,7 +58,7 @@
 		const waiting = view.waiting.filter(
 			(task) => !isHurried || task.err !== '' || sceneNow - task.createdAt >= NOTICEABLE_MS
 		);
-		return sceneOf({ ...view, waiting }, { now: sceneNow, texts, isAsked });
+		return sceneOf({ ...view, waiting }, { now: sceneNow, texts, recent, isAsked });
 	});
 	/** The scenes of a story's moments, by their index. */
 	let frames = $derived(
@@ -111,8 +113,11 @@
 	});
 
 	/** Returns a task's way from its service in the panel along its machine's wire, if it has just been assigned. */
-	function routeOf({ task, emphasis, x, y, width, height }: TaskItem & Box): Point[] | undefined {
-		const isFresh = still ? emphasis === 'subject' : task.state !== 'running' || now - task.createdAt < FRESH_MS;
+	function routeOf({ task, x, y, width, height }: TaskItem & Box): Point[] | undefined {
+		const before = still?.frames[still.index - 1];
+		const isFresh = still
+			? before?.nodeRows.every(({ tasks }) => tasks.every(({ id }) => id !== task.id))
+			: task.state !== 'running' || now - task.createdAt < FRESH_MS;
 		if (!moves || !isFresh || task.isPlain || task.stopping || task.err !== '') return undefined;
 		const from = layout.panel.services.find(({ band }) => band.name === task.service);
 		const row = layout.rows.findLast(({ scene }) => scene.node.mark.machine === task.node);
@@ -145,7 +150,7 @@
 		<WantedPanel panel={layout.panel} {texts} patterns={uid} />
 		{#each layout.rows as row (row.key)}
 			<NodeRow {row} head={layout.frame.head} {texts} {moves} reduced={motion.reduced} patterns={uid} />
-			{#if details && row.images}<details.ImageList rows={row.images} />{/if}
+			{#if details && row.images.length > 0}<details.ImageList owner={row.node.mark.machine} chips={row.images} />{/if}
 		{/each}
 		<Wires wires={layout.wires} {moves} />
 		{#each [...layout.rows, undefined] as row (row?.key ?? '')}
@@ -155,7 +160,6 @@
 					<Task
 						{place}
 						label={isLive ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}
-						isNew={isLive && !still && isNewTask(place.task, textNow, speed)}
 						{moves}
 						reduced={motion.reduced && isLive}
 						{routeOf}
@@ -164,8 +168,8 @@
 				{/each}
 			</g>
 		{/each}
-		{#each layout.registries as rows (rows.key)}
-			{#if details}<details.ImageList {rows} isRegistry />{/if}
+		{#each layout.registries as sheet (sheet.key)}
+			{#if details}<details.ImageList owner="registry" chips={sheet.chips} {sheet} />{/if}
 		{/each}
 	</Rows>
 {/if}

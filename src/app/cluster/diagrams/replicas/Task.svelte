@@ -11,7 +11,6 @@
 	interface Props {
 		place: TaskItem & Box;
 		label: string;
-		isNew: boolean;
 		moves: boolean;
 		reduced: boolean;
 		/** Returns the way on which a task that has just appeared comes to its place, if it should be animated. */
@@ -20,8 +19,8 @@
 		patterns: string;
 	}
 
-	let { place, label, isNew, moves, reduced, routeOf, patterns }: Props = $props();
-	let { task, width, height, labels, iconX, emphasis } = $derived(place);
+	let { place, label, moves, reduced, routeOf, patterns }: Props = $props();
+	let { task, width, height, labels, iconX, emphasis, hasRing } = $derived(place);
 	let look = $derived(taskStyle(task));
 </script>
 
@@ -39,7 +38,7 @@
 	use:outlineChange={{ key: `${task.state} ${task.desired} ${task.health}`, reduced }}
 >
 	<g use:travel={() => routeOf(place)}>
-		{#if emphasis === 'subject' || isNew}
+		{#if hasRing}
 			<rect class="glow" x="-2" y="-2" width={width + 4} height={height + 4} rx={Math.min(6, height / 3)} />
 		{/if}
 		<TaskBox {width} {height} {look} order={task.order} progress={progressOf(task)} {labels} {patterns} />

@@ -9,7 +9,7 @@
 	import { serviceStyle } from '../glyphs/service-style.ts';
 	import TaskBox from '../glyphs/TaskBox.svelte';
 	import { translate } from '../motion.ts';
-	import type { PlacedPanel } from './panel-layout.ts';
+	import { FOLD, type PlacedPanel } from './panel-layout.ts';
 
 	interface Props {
 		panel: PlacedPanel;
@@ -17,9 +17,6 @@
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
-
-	/** The size of the sheet's folded corner. */
-	const FOLD = 9;
 
 	let { panel, texts, patterns }: Props = $props();
 	let { width, height } = $derived(panel);

@@ -1,157 +1,118 @@
+// Lays out images and passwords as chips: in the machines' rows, and on the registries' sheets below the panel.
 import type { ImageName } from '../../../../core/trace-events.ts';
+import type { ImagesView, RegistryMark } from '../../../../core/view/replicas/images.ts';
 import { imageName, shortDigest } from '../../../../core/view/text/names.ts';
-import type { ImagesView, LoginMark, RegistryMark } from '../../../../core/view/replicas/images.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
-import { firstThatFits, textWidth, wrap, wrapName } from '../layout/text.ts';
+import { labelAt, linesIn, mono, sans, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
+import { Lines } from '../layout/lines.ts';
+import { seat, seated, type Item } from './seats.ts';
 
-/** The layout of a node's or registry's list of images. Positions are relative to the list's top left corner. */
-export interface ImageRows extends Extent {
-	key: string;
-	labels: ImageLabel[];
-	images: (Box & { label: string; labels: ImageLabel[] })[];
+export interface Chip extends Item {
+	icon: 'image' | 'key' | 'no key';
+	/** The chip's accessible name. */
+	label: string;
 }
 
-export interface ImageLabel {
-	/** A 'key' or a 'no key' has an icon in the `KEY_WIDTH` px before `x`. */
-	kind: 'title' | 'note' | 'name' | 'digest' | 'key' | 'no key';
-	text: string;
-	x: number;
-	y: number;
+/** A registry's sheet. Its labels and chips are relative to its top left corner. */
+export interface RegistrySheet extends Extent {
+	key: string;
+	labels: Label[];
+	chips: (Chip & Box)[];
 }
 
 export interface ImagePlacer {
-	onNode(machine: string, width: number): ImageRows;
-	registries(width: number): ImageRows[];
+	/** Returns alternative lists of a machine's chips, the most detailed first. */
+	onNode(machine: string, width: number): Chip[][];
+	registries(width: number): RegistrySheet[];
 }
 
-const ROW = { height: 16, baseline: 12, inset: 3, space: 8, px: 11.5 };
-const SHEET = { x: 9, y: 6, between: 22 };
-const LIST = { x: ROW.inset, y: ROW.inset, between: 16 };
-export const KEY_WIDTH = 18;
-/** Maximum number of images drawn per node and per registry. The diagram's text alternative lists all images. */
-const MAX_IMAGES = { node: 5, nodeIfOutdated: 3, registry: 12 };
+type Texts = ClusterTexts['images'];
 
-export function imagePlacer({ machines, registries, logins }: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
-	// If a service runs an outdated image, keep the registry below the nodes in view.
-	const most = registries.some(({ behind }) => behind.length > 0) ? MAX_IMAGES.nodeIfOutdated : MAX_IMAGES.node;
+const CHIP = { left: 20, right: 7, between: 5, line: 13, pad: 2, gap: 3 };
+const SHEET_PAD = 6;
+const NAME = mono(11, 500);
+/** The most images that a node or a registry shows. The text alternative lists all of them. */
+const MAX_IMAGES = 4;
+
+export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
+	/** @param isShort true to leave out the registry's address */
+	function imageChips(all: readonly ImageName[], most: number, where: string, width: number, isShort: boolean): Chip[] {
+		const shown = all.slice(0, most).map((image, i) => {
+			const name = isShort ? imageName(image).replace(/^.*\//, '') : imageName(image);
+			const detail = image.digest === '' ? t.notPushed : view.needsDigest(image) ? `@${shortDigest(image)}` : '';
+			return chip(`${where} ${i}`, 'image', t.label(image, where), [name, NAME], detail, width);
+		});
+		const more = all.length - shown.length;
+		return more > 0 ? [...shown, chip(`${where} more`, 'image', t.more(more), [`+${more}`, NAME], '', width)] : shown;
+	}
 	return {
-		onNode: (machine, width) =>
-			nodeRows(machine, machines.get(machine) ?? [], logins.get(machine) ?? [], most, width, t),
-		registries: (width) => registries.map((registry) => registryRows(registry, width, t))
+		onNode(machine, width) {
+			const images = (view.machines.get(machine) ?? []).filter(view.isRelevant);
+			const logins = (wording: number): Chip[] =>
+				(view.logins.get(machine) ?? []).map((login, i) =>
+					chip(`${machine} login ${i}`, 'key', t.loginSentence(login), [t.login(login)[wording]!, sans(11)], '', width)
+				);
+			return [
+				[...imageChips(images, MAX_IMAGES, machine, width, false), ...logins(0)],
+				...[MAX_IMAGES, 2, 1, 0].map((most) => [...imageChips(images, most, machine, width, true), ...logins(1)])
+			];
+		},
+		registries: (width) =>
+			view.registries.map((registry) => {
+				const images = registry.images.toReversed();
+				return sheetOf(
+					registry,
+					imageChips(images, MAX_IMAGES, t.where(registry), width - 2 * SHEET_PAD, true),
+					width,
+					t
+				);
+			})
 	};
 }
 
-const note = (text: string, x: number, top: number): ImageLabel => ({ kind: 'note', text, x, y: top + ROW.baseline });
-const firstOf = (all: ImageName[], max: number): ImageName[] => (all.length > max ? all.slice(0, max - 1) : all);
-const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
-
-/** Places texts and images from left to right, wrapping onto new lines as needed. */
-class Flow {
-	readonly labels: ImageLabel[] = [];
-	readonly images: ImageRows['images'] = [];
-	/** The width of a line. */
-	readonly space: number;
-	bottom: number;
-	private x: number;
-	private y: number;
-
-	constructor(
-		width: number,
-		private readonly spacing: typeof SHEET,
-		private readonly t: ClusterTexts['images']
-	) {
-		this.space = width - 2 * spacing.x;
-		this.x = spacing.x;
-		this.y = this.bottom = spacing.y;
+/** Wraps a chip's text to fit into `most` px. Its detail follows on the last line, or else on a new one. */
+function chip(
+	key: string,
+	icon: Chip['icon'],
+	label: string,
+	[text, font]: [string, Font],
+	detail: string,
+	most: number
+): Chip {
+	const room = most - CHIP.left - CHIP.right;
+	const tone: Tone = icon === 'no key' ? 'bad' : 'ink';
+	const middleOf = (line: number): number => CHIP.pad + (line + 0.5) * CHIP.line;
+	const labels = linesIn(text, room, font).map((line, i) => labelAt(line, CHIP.left, middleOf(i), font, tone));
+	let lines = labels.length;
+	if (detail !== '') {
+		const detailFont = detail.startsWith('@') ? NAME : sans(11);
+		const after = labels.at(-1)!.width + CHIP.between;
+		const isBeside = after + widthIn(detail, detailFont) <= room;
+		if (!isBeside) lines++;
+		labels.push(labelAt(detail, CHIP.left + (isBeside ? after : 0), middleOf(lines - 1), detailFont, 'quiet'));
 	}
-
-	/** Adds the first of `wordings` that fits on a line, or else the last one, wrapped. */
-	say(kind: ImageLabel['kind'], wordings: readonly string[], gap = this.spacing.between): void {
-		const icon = kind === 'key' || kind === 'no key' ? KEY_WIDTH : 0;
-		const weight = kind === 'note' ? 500 : 600;
-		const text = firstThatFits(wordings, this.space - icon, ROW.px, 'sans', weight) || wordings.at(-1)!;
-		for (const [i, line] of wrap(text, this.space - icon, ROW.px, 'sans', weight).entries()) {
-			const { x, y } = this.take(icon + textWidth(line, ROW.px, 'sans', weight), ROW.height, gap);
-			this.labels.push({ ...note(line, x + icon, y), kind: icon > 0 && i > 0 ? 'title' : kind });
-		}
-	}
-
-	/** Adds at most `most` images, and says how many are left out. */
-	list(all: ImageName[], most: number, where: string): void {
-		const shown = firstOf(all, most);
-		for (const image of shown) {
-			const row = imageRow(image, where, Math.min(this.space, imageWidth(image, this.t)), this.t);
-			this.images.push({ ...row, ...this.take(row.width, row.height, this.spacing.between) });
-		}
-		if (shown.length < all.length) this.say('note', [this.t.more(all.length - shown.length)]);
-	}
-
-	private take(width: number, height: number, gap: number): { x: number; y: number } {
-		if (this.x + width > this.spacing.x + this.space) [this.x, this.y] = [this.spacing.x, this.bottom];
-		const { x, y } = this;
-		this.x += width + gap;
-		this.bottom = Math.max(this.bottom, y + height);
-		return { x, y };
-	}
+	const width = Math.max(...labels.map(({ x, width }) => x + width)) + CHIP.right;
+	return { key, icon, label, labels, width, height: lines * CHIP.line + 2 * CHIP.pad, rank: [3] };
 }
 
-function nodeRows(
-	machine: string,
-	all: ImageName[],
-	logins: readonly LoginMark[],
-	most: number,
-	width: number,
-	t: ClusterTexts['images']
-): ImageRows {
-	const flow = new Flow(width, LIST, t);
-	const [first] = all;
-	if (!first) flow.say('note', [t.none]);
-	// The title isn't worth a line of its own.
-	else if (textWidth(t.title, ROW.px) + ROW.space + imageWidth(first, t) <= flow.space)
-		flow.say('note', [t.title], ROW.space);
-	flow.list(all, most, machine);
-	for (const login of logins) flow.say('key', t.login(login));
-	return { key: machine, width, height: flow.bottom, labels: flow.labels, images: flow.images };
-}
-
-function registryRows(registry: RegistryMark, width: number, t: ClusterTexts['images']): ImageRows {
-	const flow = new Flow(width, SHEET, t);
-	const { users } = registry;
-	const where = t.where(registry);
-	flow.say('title', [t.registry], ROW.space);
-	flow.say('note', [where, registry.machine || where], users ? ROW.space : SHEET.between);
-	if (users) flow.say('title', [t.needsLogin]);
-	flow.list(registry.images, MAX_IMAGES.registry, where);
+function sheetOf(registry: RegistryMark, images: readonly Chip[], width: number, t: Texts): RegistrySheet {
+	const { key, name, machine, users, behind } = registry;
+	const lines = new Lines(SHEET_PAD, width - 2 * SHEET_PAD, SHEET_PAD - 2);
+	lines.add(machine === '' ? t.registry : t.registryOn(machine), sans(11, 600), 'ink');
+	if (machine === '') lines.add(name, NAME, 'quiet');
+	if (users) lines.add(t.needsLogin, sans(11), 'quiet');
 	// We only know what has been pushed to a registry outside the cluster, so it may well have other images.
-	if (registry.images.length === 0 && registry.machine !== '') flow.say('note', [t.none]);
-	for (const { service, hasLogin } of users ?? []) flow.say(hasLogin ? 'key' : 'no key', [t.user(service, hasLogin)]);
-	for (const one of registry.behind) flow.say('title', [t.behind(one)], ROW.space);
-	return { key: registry.key, width, height: flow.bottom + SHEET.y, labels: flow.labels, images: flow.images };
-}
-
-/** Returns what follows an image's name: its digest, or a note that it has none. */
-function digestOf(image: ImageName, t: ClusterTexts['images']): Pick<ImageLabel, 'kind' | 'text'> & { width: number } {
-	if (image.digest === '') return { kind: 'note', text: t.notPushed, width: textWidth(t.notPushed, ROW.px) };
-	const text = `@${shortDigest(image)}`;
-	return { kind: 'digest', text, width: monoWidth(text) };
-}
-
-const imageWidth = (image: ImageName, t: ClusterTexts['images']): number =>
-	Math.ceil(monoWidth(imageName(image)) + digestOf(image, t).width) + ROW.space + 1;
-
-/** Lays out one image. The digest is right-aligned after the name, or goes on a new line if it doesn't fit. */
-function imageRow(
-	image: ImageName,
-	where: string,
-	width: number,
-	t: ClusterTexts['images']
-): Omit<ImageRows['images'][number], 'x' | 'y'> {
-	const names = wrapName(imageName(image), width, ROW.px);
-	const digest = digestOf(image, t);
-	const x = width - digest.width;
-	const last = names.length - (monoWidth(names.at(-1)!) + ROW.space <= x ? 1 : 0);
-	const labels = names.map((name, i): ImageLabel => ({ ...note(name, 0, i * ROW.height), kind: 'name' }));
-	labels.push({ ...note(digest.text, x, last * ROW.height), kind: digest.kind });
-	return { width, height: (last + 1) * ROW.height, label: t.label(image, where), labels };
+	if (images.length === 0 && machine !== '') lines.add(t.none, sans(11), 'quiet');
+	const keys = (users ?? []).map(({ service, hasLogin }) => {
+		const label = t.userSentence(service, name, hasLogin);
+		const text = t.user(service, hasLogin);
+		return chip(`${key} ${service}`, hasLogin ? 'key' : 'no key', label, [text, sans(11)], '', lines.width);
+	});
+	const all = [...images, ...keys];
+	const seating = seat([all], lines.width, CHIP.gap);
+	const chips = seated(all, seating, { x: lines.x, y: lines.y + CHIP.gap });
+	if (all.length > 0) lines.y += seating.height + 2 * CHIP.gap;
+	for (const one of behind) lines.add(t.behind(one), sans(11, 600), 'ink');
+	return { key, width, height: lines.y + SHEET_PAD - 2, labels: lines.labels, chips };
 }

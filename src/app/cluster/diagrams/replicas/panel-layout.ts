@@ -4,6 +4,7 @@ import { settingText } from '../../../../core/view/diagnosis/settings.ts';
 import { groupBy } from '../../../../core/view/group-by.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ServiceBand, SlotCell } from '../../../../core/view/replicas/replicas.ts';
+import { timeLeft } from '../../../../core/view/replicas/explained-task.ts';
 import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
 import { errorText } from '../../../../core/view/text/trace-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
@@ -54,13 +55,15 @@ const DETAILS: readonly Detail[] = [
 	{ cells: 'below', hasNotes: true, line: 18, gap: 10, tasks: 1 },
 	{ cells: 'beside', hasNotes: true, line: 16, gap: 4, tasks: 2 },
 	{ cells: 'beside', hasNotes: false, line: 15, gap: 1, tasks: 2 },
-	{ cells: 'beside', hasNotes: false, line: 14, gap: 0, tasks: 3 },
-	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 4 },
-	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 5 }
+	{ cells: 'beside', hasNotes: false, line: 14, gap: 0, tasks: 4 },
+	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 5 },
+	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 6 }
 ];
 
 /** The room for the bar with a service's colour, before its name. */
 const SWATCH = 9;
+/** The size of the sheet's folded corner. */
+export const FOLD = 9;
 const MANAGER = 15;
 /** In a narrower panel, all services have the short form of their count. */
 const LONG_COUNTS_FROM = 120;
@@ -110,7 +113,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 					return [
 						[
 							scene,
-							{ band, items, ...summary(band, name, new Lines(inner.x, inner.width, top), detail, texts) }
+							{ band, items, ...summary(band, name, scene, new Lines(inner.x, inner.width, top), detail, texts) }
 						] as const
 					];
 				})
@@ -156,7 +159,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 
 	return {
 		width: box.width,
-		height: y - detail.gap + pad - box.y,
+		height: y - detail.gap + (detail.hasNotes ? Math.max(pad, FOLD) : pad) - box.y,
 		place(scene, height) {
 			const { inSwarm, isOld, services } = scene.view;
 			const { labels, managers } = headOf(scene);
@@ -216,6 +219,7 @@ const lookOf = ({ running, isUpdated, version, state }: SlotCell): TaskStyle =>
 function summary(
 	band: ServiceBand,
 	name: string,
+	scene: Scene,
 	lines: Lines,
 	detail: Detail,
 	{ replicas: t }: ClusterTexts
@@ -264,7 +268,9 @@ function summary(
 	if (band.update && detail.hasNotes) {
 		const isPaused = band.update.state.endsWith('paused');
 		lines.y += 2;
-		lines.add(t.updateState(band.update), sans(11, 600), isPaused ? 'bad' : 'ink', { indent: SWATCH });
+		const nextIn = timeLeft(band.update.nextAt, scene);
+		const countdown = nextIn > 0 && t.nextIn(nextIn).find((one) => widthIn(one, sans(11, 600)) <= room);
+		lines.add(countdown || t.updateState(band.update), sans(11, 600), isPaused ? 'bad' : 'ink', { indent: SWATCH });
 		const versions = groupBy(
 			band.slots.filter(({ running, version }) => running && version !== ''),
 			({ version }) => version

@@ -5,8 +5,8 @@ import type { Extent } from '../layout/boxes.ts';
 import type { Point } from '../motion.ts';
 import { framesFor, type Frame, type FrameOptions } from '../rows/frame.ts';
 import { DENSITIES } from './densities.ts';
-import type { ImagePlacer, ImageRows } from './image-rows.ts';
-import { planPanel, type PlacedPanel } from './panel-layout.ts';
+import type { ImagePlacer, RegistrySheet } from './image-rows.ts';
+import { FOLD, planPanel, type PlacedPanel } from './panel-layout.ts';
 import { planRows, type PlacedRow } from './row-layout.ts';
 import type { Scene } from './scene.ts';
 import { wireOf, type Wire } from './wires.ts';
@@ -18,7 +18,7 @@ export interface ReplicasLayout extends Extent {
 	panel: PlacedPanel;
 	rows: PlacedRow[];
 	wires: Wire[];
-	registries: (ImageRows & Point)[];
+	registries: (RegistrySheet & Point)[];
 }
 
 export interface LayoutOptions extends FrameOptions {
@@ -29,6 +29,9 @@ export interface LayoutOptions extends FrameOptions {
 	clusters?: readonly ReplicasViewModel[] | undefined;
 }
 
+/** The roomiest density beside images. Its tasks are as high as the images' chips. */
+const FORM_WITH_IMAGES = 2;
+
 /**
  * Returns the roomiest layout whose tasks fit into their rows. If none does, the rows get higher.
  * @param scenes all frames of a story, or only the present. The layout has room for each of them.
@@ -37,45 +40,44 @@ export interface LayoutOptions extends FrameOptions {
 export function replicasLayout(scenes: readonly Scene[], options: LayoutOptions): (scene: Scene) => ReplicasLayout {
 	const { texts, images } = options;
 	const views = options.clusters ?? scenes.map(({ view }) => view);
-	const registries = images?.registries(options.width - 24) ?? [];
-	const height = options.height - sum(registries, (one) => one.height + 6);
-	let frameOf = framesFor(views, { ...options, height });
+	let frameOf = framesFor(views, options);
 	const plansAt = (form: number) => {
 		const frames = new Map(scenes.map((scene) => [scene, frameOf(scene.view)]));
 		const plans = planRows(frames, { density: DENSITIES[form]!, texts, images });
 		const rowHeight = max(frames.values(), ({ rows }) => rows[0]?.height) ?? 0;
 		return { form, plans, rowHeight, needed: max(plans.values(), (plan) => plan.height) ?? 0 };
 	};
-	let best = plansAt(Math.min(options.fromForm ?? 0, DENSITIES.length - 1));
+	let best = plansAt(Math.min(Math.max(options.fromForm ?? 0, images ? FORM_WITH_IMAGES : 0), DENSITIES.length - 1));
 	for (let form = best.form + 1; form < DENSITIES.length && best.needed > best.rowHeight; form++) {
 		const tried = plansAt(form);
 		if (tried.needed < best.needed) best = tried;
 	}
 	// A higher row can have a wider head, which leaves less room for the tasks.
 	while (best.needed > best.rowHeight) {
-		frameOf = framesFor(views, { ...options, height, least: best.needed });
+		frameOf = framesFor(views, { ...options, least: best.needed });
 		best = plansAt(best.form);
 	}
 
 	const { panel: box, panelRoom, height: frameHeight } = frameOf(scenes[0]!.view);
-	const panel = planPanel(scenes, { ...box, height: panelRoom }, texts);
-	const total = Math.max(box.height, panel.height);
-	let bottom = frameHeight + total - box.height;
-	const placedRegistries = registries.map((one) => {
-		const placed = { ...one, x: box.x, y: bottom };
-		bottom += one.height + box.y;
-		return placed;
+	// The registries take their room from the panel, so that no row moves for them.
+	const registries = images?.registries(box.width) ?? [];
+	const below = sum(registries, (one) => one.height + box.y);
+	const panel = planPanel(scenes, { ...box, height: panelRoom - below }, texts);
+	const total = Math.max(box.height - below, panel.height);
+	const placedRegistries = registries.map((one, i) => {
+		const above = sum(registries.slice(0, i), ({ height }) => height + box.y);
+		return { ...one, x: box.x, y: 2 * box.y + total + above };
 	});
 	return (scene) => {
 		const frame = frameOf(scene.view);
 		const rows = frame.rows.map((row) => best.plans.get(row.key)!.place(scene, row));
 		const { y, height: above } = frame.headings;
-		const hub = { x: box.x + box.width, y: y + (box.height + above) / 2 };
+		const hub = { x: box.x + box.width, y: Math.min(y + (box.height + above) / 2, y + total - 2 * FOLD) };
 		const wires = rows.flatMap((row) => wireOf(row, hub, frame.columns > 1 ? box.y + 1 : undefined) ?? []);
 		const { form } = best;
 		return {
 			width: frame.width,
-			height: bottom,
+			height: frameHeight + total + below - box.height,
 			form,
 			frame,
 			panel: panel.place(scene, total),

@@ -7,11 +7,12 @@ import type { Point } from '../motion.ts';
 import type { Frame, FrameRow } from '../rows/frame.ts';
 import { fittingSubtitle } from '../rows/row-head.ts';
 import type { Density } from './densities.ts';
-import type { ImagePlacer, ImageRows } from './image-rows.ts';
-import type { Note, RowScene, Scene } from './scene.ts';
+import type { Chip, ImagePlacer } from './image-rows.ts';
+import type { Note } from './notes.ts';
+import type { RowScene, Scene } from './scene.ts';
 import { seat, seated, taskItem, volumeItem, type Seating, type TaskItem, type VolumeItem } from './seats.ts';
 
-/** A machine's row. Only its tasks' and volumes' positions are absolute, and the rest is relative to its corner. */
+/** A machine's row. Only its tasks', volumes' and images' positions are absolute, and the rest is relative to its corner. */
 export interface PlacedRow extends FrameRow {
 	scene: RowScene;
 	labels: Label[];
@@ -20,7 +21,7 @@ export interface PlacedRow extends FrameRow {
 	meter: Meter | undefined;
 	tasks: (TaskItem & Box)[];
 	volumes: (VolumeItem & Box)[];
-	images: (ImageRows & Point) | undefined;
+	images: (Chip & Box)[];
 }
 
 /** A bar for a node's reservations. `lacking` is the waiting task's share, which sticks out at the end. */
@@ -43,6 +44,14 @@ interface RowOptions {
 	images: ImagePlacer | undefined;
 }
 
+/** What a row seats in each of its frames. */
+interface Content {
+	terseness: number;
+	items: Map<RowScene, [TaskItem[], VolumeItem[]]>;
+	chips: Chip[];
+	seating: Seating;
+}
+
 const PAD = 8;
 const SIGN = 14;
 const LINE = 13;
@@ -52,6 +61,8 @@ const WIDTH_FOR_DETAILS = 200;
 /** Labels are left out if the tasks would have fewer px than this. */
 const MIN_BODY = 90;
 const MAX_NOTE_SHARE = 0.5;
+/** News is left out if the tasks leave it fewer px than this. */
+const MIN_NEWS = 40;
 
 /**
  * @param scenes the scenes of a story, or only the present, each with its frame
@@ -86,7 +97,7 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 	const body = width - tasksX - PAD;
 
 	function planOf(frames: RowScene[]): RowPlan {
-		const isEmpty = frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
+		const isEmpty = !images && frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
 		const notes = new Map(
 			frames.map((row) => {
 				const note = noteOf(row, isSaid(row), texts);
@@ -95,27 +106,40 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 		);
 		const noteWidth = max(notes.values(), (note) => note && note.width + PAD) ?? 0;
 		const room = Math.max(density.task, body - noteWidth);
-		const itemsOf = ({ tasks, node }: RowScene): [TaskItem[], VolumeItem[]] => [
-			tasks.map((task) => taskItem(task, density, room)),
-			node.volumes.map((volume) => volumeItem(volume, density, room, texts))
-		];
-		const items = new Map(frames.map((row) => [row, itemsOf(row)]));
-		const seating: Seating = seat(
-			[...items.values()].map((both) => both.flat()),
-			room,
-			density.gap
-		);
-		const { mark } = frames[0]!.node;
-		const imageRows = mark.isFormer ? undefined : images?.onNode(mark.machine, width - labelsX - PAD);
-		const below = imageRows?.height ?? 0;
 		const lines = max(notes.values(), (note) => note?.lines.length) ?? 1;
-		const height = Math.max(seating.height && seating.height + density.gap, lines * LINE + 2) + below;
+		const heightOf = ({ seating }: Content): number => seating.height && seating.height + density.gap;
+		/** @param terseness 1 to leave out the tasks' versions, and 2 to leave out the words of all but the subject as well */
+		function contentOf(terseness: number, chips: Chip[] = []): Content {
+			const itemsOf = ({ tasks, node }: RowScene): [TaskItem[], VolumeItem[]] => [
+				tasks.map((task) => {
+					const hasWords = terseness < 2 || task.emphasis === 'subject';
+					return taskItem(hasWords ? task : { ...task, words: [] }, density, room, terseness === 0);
+				}),
+				node.volumes.map((volume) =>
+					volumeItem(volume, terseness < 2 ? density : { ...density, label: 'slot' }, room, texts)
+				)
+			];
+			const items = new Map(frames.map((row) => [row, itemsOf(row)]));
+			const all = [...items.values()].map((both) => [...both.flat(), ...chips]);
+			return { terseness, items, chips, seating: seat(all, room, density.gap) };
+		}
+		let bare = contentOf(0);
+		while (density.isTerse && bare.terseness < 2 && heightOf(bare) > rowHeight) bare = contentOf(bare.terseness + 1);
+		const height = Math.max(heightOf(bare), lines * LINE + 2);
+		// Images only get the room that the tasks leave, so that no row grows for them.
+		const { mark } = frames[0]!.node;
+		const withImages = (mark.isFormer ? undefined : images?.onNode(mark.machine, room))
+			?.map((chips) => contentOf(bare.terseness, chips))
+			.find((one) => heightOf(one) <= rowHeight && one.seating.width <= room);
+		const { items, chips, seating } = withImages ?? bare;
 
 		function place({ rows }: Scene, box: FrameRow): PlacedRow {
 			const row = frames.find((one) => rows.includes(one))!;
-			const middle = (box.height - below) / 2;
+			const middle = box.height / 2;
 			const lineAt = (i: number, count: number): number => middle + (i - (count - 1) / 2) * LINE;
-			const note = notes.get(row);
+			const spare = body - seating.width - PAD;
+			const news = row.news && spare >= MIN_NEWS ? fitNote(row.news, spare, density, mostLines) : undefined;
+			const note = notes.get(row) ?? (news && news.lines.length > 0 && news.width <= spare ? news : undefined);
 			const own = labelsOf(row);
 			const [tasks, volumes] = items.get(row)!;
 			const origin = { x: box.x + tasksX, y: box.y + Math.round(middle - seating.height / 2) };
@@ -140,7 +164,7 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 				meter: hasMeters ? meterOf(row, { x: meterX, y: meterY }) : undefined,
 				tasks: seated(tasks, seating, origin),
 				volumes: seated(volumes, seating, origin),
-				images: imageRows && { ...imageRows, x: box.x + labelsX, y: box.y + box.height - below - 2 }
+				images: seated(chips, seating, origin)
 			};
 		}
 		return { height, place };
@@ -166,11 +190,15 @@ function noteOf(
 ): Note | undefined {
 	if (message || !subtitle) return message;
 	const isUnusual = subtitle.isFault || node.link === 'none' || node.mark.instead !== undefined;
-	const words = [...(isUnusual && !hasSubtitle ? [subtitle.text] : []), ...status];
-	if (words.length === 0) return undefined;
+	const fault = isUnusual && !hasSubtitle ? [[subtitle.text]] : [];
+	// A countdown matters more than its cause, which the row's look shows as well.
+	const parts = node.downAt === undefined ? [...fault, ...status] : [...status, ...fault];
+	if (parts.length === 0) return undefined;
 	const isFault = subtitle.isFault || node.mark.state === 'down' || node.mark.troubles !== undefined;
+	const short = parts.map((part) => part.at(-1)!);
+	const longest = [...fault, ...status].map(([first]) => first).join(comma);
 	return {
-		wordings: words.map((_, i) => words.slice(0, words.length - i).join(comma)),
+		wordings: [longest, ...short.map((_, i) => short.slice(0, short.length - i).join(comma))],
 		tone: isFault ? 'bad' : 'quiet'
 	};
 }

@@ -1,8 +1,7 @@
 // Decides what the Replicas diagram says and what stands out, before anything is measured.
 import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
-import { isLost, type Arrow, type Moment } from '../../../../core/view/moments/story.ts';
-import type { Placement } from '../../../../core/view/reducers/placements.ts';
-import { explainedTask, type Occasion } from '../../../../core/view/replicas/explained-task.ts';
+import type { Moment } from '../../../../core/view/moments/story.ts';
+import { explainedTask, lastDeadline, timeLeft, type Occasion } from '../../../../core/view/replicas/explained-task.ts';
 import {
 	boxesOf,
 	type NodeRow,
@@ -10,10 +9,9 @@ import {
 	type TaskMark
 } from '../../../../core/view/replicas/replicas.ts';
 import { isEnded } from '../../../../core/view/task-states.ts';
-import { commandText } from '../../../../core/view/text/trace-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import type { Tone } from '../layout/labels.ts';
 import { subtitlesOf, type Subtitle } from '../rows/row-head.ts';
+import { newsOf, remarkOf, verdictOf, type Note, type Traffic } from './notes.ts';
 
 /** How an element is drawn in relation to the others. */
 export type Emphasis = 'subject' | 'usual' | 'dim';
@@ -23,15 +21,8 @@ export interface TaskScene {
 	/** Alternative words to follow the name, longest first. Empty if the task needs none. */
 	words: string[];
 	emphasis: Emphasis;
-}
-
-/** The text at the right end of a row. */
-export interface Note {
-	/** Alternatives, longest first. */
-	wordings: string[];
-	tone: Tone;
-	sign?: 'yes' | 'no';
-	isCommand?: boolean;
+	/** The ring only ever marks the task that a moment's words are about. */
+	hasRing: boolean;
 }
 
 export interface RowScene {
@@ -41,10 +32,11 @@ export interface RowScene {
 	tasks: TaskScene[];
 	/** The moment's message, or the scheduler's verdict. */
 	message: Note | undefined;
-	/** What's unusual about the node. */
-	status: string[];
-	/** What the moment sends along the machine's wire. */
-	traffic: 'to machine' | 'to managers' | 'lost' | undefined;
+	/** What has just happened here. It only gets the room that's left, so it moves nothing. */
+	news: Note | undefined;
+	/** What's unusual about the node. Each part has alternatives, longest first. */
+	status: string[][];
+	traffic: Traffic | undefined;
 	/** The amount that a waiting task would reserve here, if the node has too little left. */
 	lacking: number;
 	emphasis: Emphasis;
@@ -52,6 +44,7 @@ export interface RowScene {
 
 export interface Scene {
 	view: ReplicasViewModel;
+	now: number;
 	rows: RowScene[];
 	waiting: TaskScene[];
 	/** True if the diagram mustn't say why something is wrong. */
@@ -63,6 +56,8 @@ export interface Scene {
 export interface SceneOptions extends Occasion {
 	now: number;
 	texts: ClusterTexts;
+	/** The moments that have only just happened, which the live diagram points out. */
+	recent?: readonly Moment[] | undefined;
 }
 
 /** How long a task stays in view after it was stopped or replaced, in virtual ms. */
@@ -74,13 +69,15 @@ const isLingering = ({ state, since }: TaskMark, now: number): boolean =>
 	state === 'shutdown' && now - since < LINGER_MS;
 
 /** Returns true if the passing of time changes the scene, even without an event. */
-export function dependsOnTime({ nodeRows, waiting, now }: ReplicasViewModel): boolean {
+export function dependsOnTime(view: ReplicasViewModel): boolean {
+	const { nodeRows, waiting, now } = view;
 	const isTimed = ({ tasks, history }: NodeRow): boolean =>
 		tasks.some(({ state }) => state !== 'running' && !isEnded(state)) || history.some((task) => isLingering(task, now));
-	return waiting.length > 0 || nodeRows.some(isTimed);
+	return waiting.length > 0 || nodeRows.some(isTimed) || lastDeadline(view) > now;
 }
 
-export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked = false }: SceneOptions): Scene {
+export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
+	const { now, texts, moment, recent = [], isAsked = false } = options;
 	const named = moment?.tasks ?? [];
 	const all = [...view.waiting, ...view.nodeRows.flatMap(({ tasks }) => tasks)];
 	const explained = explainedTask(view, { moment, isAsked });
@@ -88,23 +85,21 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 	const services = new Set(view.services.flatMap(({ id, name }) => (moment?.services?.includes(id) ? name : [])));
 	const isFocused = named.length + machines.size + services.size + (moment?.arrows?.length ?? 0) > 0;
 
-	function taskScene(task: TaskMark): TaskScene {
+	/** @param pointedAt the task that the live diagram's news is about */
+	function taskScene(task: TaskMark, pointedAt?: TaskMark): TaskScene {
 		const isSubject = task === explained || named.includes(task.id);
+		const isFirst = task === explained || task.id === named[0];
 		const isRelative = [task.replaces, task.replacedBy].some((other) => other && named.includes(other.id));
-		const isInvolved =
-			machines.has(task.node) || services.has(task.service) || isRelative || (explained && !isEnded(task.state));
+		// Only one of the named tasks has a ring, so the others have to stand out by not being dimmed.
+		const isAround = named.length < 2 && (machines.has(task.node) || services.has(task.service));
+		const isInvolved = isAround || isRelative || (explained && !isEnded(task.state));
 		const tag = moment?.tag && task.id === named[0] ? texts.moments.tags[moment.tag] : '';
-		const words = wordsOf(task, now, texts, {
-			isFirst: task === explained || task.id === named[0],
-			isStill: moment !== undefined,
-			tag
-		});
-		// While the images are listed, a task says which of them it runs.
-		const hasDigest = words.length === 0 && view.images !== undefined && task.digest !== '' && task.state === 'running';
+		const shown = isAsked && task.startsAt > 0 ? { ...task, startsAt: 0 } : task;
 		return {
-			task,
-			words: hasDigest ? [`@${task.digest}`] : words,
-			emphasis: isSubject ? 'subject' : isFocused && !isInvolved ? 'dim' : 'usual'
+			task: isSubject && moment?.tag === 'surplus' ? { ...task, stopping: true } : shown,
+			words: wordsOf(shown, now, texts, { isFirst, isStill: moment !== undefined, tag }),
+			emphasis: isSubject ? 'subject' : isFocused && !isInvolved ? 'dim' : 'usual',
+			hasRing: isFirst || task === pointedAt
 		};
 	}
 
@@ -113,14 +108,13 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 		const { mark, history, link } = node;
 		const own = mark.isFormer ? undefined : mark.machine;
 		const drawn = [...boxesOf(node), ...history.filter((task) => isLingering(task, now) || named.includes(task.id))];
-		const tasks = drawn.map(taskScene);
+		const news = moment || isAsked ? undefined : newsOf(recent, node, drawn, leader, texts);
+		const tasks = drawn.map((task) => taskScene(task, news?.task));
 		// A global service's task waits on its own node.
 		const placement = (!moment && !isAsked && node.tasks.find(isRefused)?.placement) || explained?.placement;
 		const verdict = placement && verdictOf(placement, mark.nodeId, explained?.service ?? '', view, texts);
-		const arrow = moment?.arrows?.find((one) => farEndOf(one, leader) === own);
-		const hasTag = moment?.tag !== undefined && named.length === 0 && moment.machines?.[0] === own;
-		const isChosen = verdict?.sign === 'yes';
-		const isSubject = isChosen || arrow !== undefined || machines.has(own ?? '');
+		const remark = verdict ?? (moment && remarkOf(moment, node, leader, texts));
+		const isSubject = remark?.traffic !== undefined || machines.has(own ?? '');
 		const isInvolved =
 			verdict || tasks.some(({ emphasis }) => emphasis !== 'dim') || link === 'machine' || link === 'network';
 		const refusal = placement?.nodes.find(({ nodeId }) => nodeId === mark.nodeId)?.refusal;
@@ -129,11 +123,10 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 			node,
 			subtitles: subtitlesOf(node, texts),
 			tasks,
-			message: verdict || (arrow && arrowNote(arrow, texts)) || (hasTag ? tagNote(moment, texts) : undefined),
-			status: statusOf(node, texts),
-			traffic: isChosen
-				? 'to machine'
-				: arrow && (isLost(arrow) ? 'lost' : arrow.to === own ? 'to machine' : 'to managers'),
+			message: remark?.note,
+			news: news?.note,
+			status: statusOf(node, timeLeft(node.downAt, { now, isAsked }), texts),
+			traffic: (remark ?? news)?.traffic,
 			lacking: isShort ? (explained?.reserved?.[node.reservations!.resource] ?? 0) : 0,
 			emphasis: isSubject ? 'subject' : isFocused && !isInvolved ? 'dim' : 'usual'
 		};
@@ -141,9 +134,10 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 	const involved = new Set([...services, ...all.flatMap(({ id, service }) => (named.includes(id) ? service : []))]);
 	return {
 		view,
+		now,
 		rows,
 		// A slot without a task is only an empty cell.
-		waiting: view.waiting.filter(({ state }) => state !== 'missing').map(taskScene),
+		waiting: view.waiting.filter(({ state }) => state !== 'missing').map((task) => taskScene(task)),
 		isAsked,
 		isStill: moment !== undefined,
 		emphasisOf(id) {
@@ -155,8 +149,6 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 
 const isRefused = ({ state, placement }: TaskMark): boolean =>
 	state === 'pending' && placement?.choice === undefined && placement !== undefined;
-/** Returns the machine on whose wire an arrow is drawn. The leader's end is the panel. */
-const farEndOf = ({ from, to }: Arrow, leader: string | undefined): string => (to === leader ? from : to);
 
 /** @param isStill true to leave out what the task's look already says, because a still has its own subject */
 function isUnusual(
@@ -185,44 +177,13 @@ function wordsOf(
 	return word === '' || word === last ? states : [`${word}${comma}${last}`, word];
 }
 
-function statusOf({ mark, link }: NodeRow, { machine }: ClusterTexts): string[] {
+/** @param downIn the virtual ms until the node is marked Down, or 0 if there's no countdown */
+function statusOf({ mark, link }: NodeRow, downIn: number, { machine, replicas }: ClusterTexts): string[][] {
 	const isMember = mark.state !== 'none';
+	const silence = downIn > 0 ? replicas.downIn(downIn) : [machine.unnoticed];
 	return [
-		...(mark.state === 'down' ? ['Down'] : isUnnoticed(mark) || link === 'network' ? [machine.unnoticed] : []),
-		...(isMember && mark.availability !== 'active' ? [mark.availability === 'drain' ? 'Drain' : 'Pause'] : []),
-		...(mark.troubles ?? []).map((trouble) => machine.broken[trouble])
+		...(mark.state === 'down' ? [['Down']] : isUnnoticed(mark) || link === 'network' ? [silence] : []),
+		...(isMember && mark.availability !== 'active' ? [[mark.availability === 'drain' ? 'Drain' : 'Pause']] : []),
+		...(mark.troubles ?? []).map((trouble) => [machine.broken[trouble]])
 	];
-}
-
-function verdictOf(
-	{ nodes, choice }: Placement,
-	nodeId: string,
-	service: string,
-	view: ReplicasViewModel,
-	{ replicas: t }: ClusterTexts
-): Note | undefined {
-	const finding = nodes.find((one) => one.nodeId === nodeId);
-	if (!finding) return undefined;
-	const name = view.services.find((one) => one.name === service)?.shortName ?? service;
-	const wordings = t.verdict(finding, choice, name);
-	if (finding.refusal) return { wordings, tone: 'bad', sign: 'no' };
-	return choice?.nodeId === nodeId ? { wordings, tone: 'good', sign: 'yes' } : { wordings, tone: 'quiet' };
-}
-
-const arrowNote = (arrow: Arrow, { moments }: ClusterTexts): Note => ({
-	wordings: [moments.arrows[arrow.kind]],
-	tone: isLost(arrow) ? 'bad' : 'ink'
-});
-
-function tagNote({ tag, statement }: Moment, { moments }: ClusterTexts): Note {
-	const event = 'event' in statement ? statement.event : undefined;
-	if (tag !== 'command' || event?.type !== 'command')
-		return { wordings: [moments.tags[tag!]], tone: tag === 'down' ? 'bad' : 'ink' };
-	const command = commandText(event.line);
-	const start = command.split(/ (?=-)/)[0]!;
-	return {
-		wordings: [`$ ${command}`, `$ ${start} …`, `$ ${start.split(' ').slice(0, 3).join(' ')} …`],
-		tone: 'ink',
-		isCommand: true
-	};
 }

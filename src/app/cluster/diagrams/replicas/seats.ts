@@ -19,6 +19,7 @@ export interface Item extends Extent {
 export interface TaskItem extends Item {
 	task: TaskMark;
 	emphasis: Emphasis;
+	hasRing: boolean;
 	/** The centre of the icon for the task's health or its end, if it has one. */
 	iconX: number | undefined;
 }
@@ -41,8 +42,16 @@ export const CYLINDER = 18;
 /** The longest words in a task's box, in px. A longer error is in the task's menu. */
 const MAX_WORDS = 190;
 
-/** @param most the widest that the box may be. It drops words until it fits. */
-export function taskItem({ task, words, emphasis }: TaskScene, density: Density, most: number): TaskItem {
+/**
+ * @param most the widest that the box may be. It drops words until it fits.
+ * @param hasVersion false to leave out the task's version
+ */
+export function taskItem(
+	{ task, words, emphasis, hasRing }: TaskScene,
+	density: Density,
+	most: number,
+	hasVersion = true
+): TaskItem {
 	// A plain container has no colour, so only its name says what it is.
 	const keepsName = task.isPlain && density.task >= NAMED_CELL.from;
 	const { px } = density;
@@ -51,6 +60,7 @@ export function taskItem({ task, words, emphasis }: TaskScene, density: Density,
 		key: task.id,
 		task,
 		emphasis,
+		hasRing,
 		height,
 		rank: [task.isPlain ? 1 : 0, task.order, task.createdAt, task.slot]
 	};
@@ -74,7 +84,7 @@ export function taskItem({ task, words, emphasis }: TaskScene, density: Density,
 		end += INSET.between + labels.at(-1)!.width;
 	};
 	// What keeps a task from a node matters more than its version.
-	if (!isBrief && (task.node !== '' || task.err === '')) append([task.version], mono(11, 500), 'inherit');
+	if (!isBrief && hasVersion && (task.node !== '' || task.err === '')) append([task.version], mono(11, 500), 'inherit');
 	const hasFailed = task.state === 'failed' || task.state === 'rejected' || task.health === 'unhealthy';
 	const hasIcon = (hasFailed || task.state === 'complete' || (task.health !== '' && !isBrief)) && fits(end + ICON + 4);
 	const iconX = hasIcon ? end + 4 + ICON / 2 : undefined;
@@ -93,6 +103,8 @@ export function looksSame(a: TaskItem & Box, b: TaskItem & Box): boolean {
 		a.width === b.width &&
 		a.height === b.height &&
 		a.emphasis === b.emphasis &&
+		a.hasRing === b.hasRing &&
+		one.stopping === other.stopping &&
 		one.seq === other.seq &&
 		one.state === other.state &&
 		one.desired === other.desired &&
