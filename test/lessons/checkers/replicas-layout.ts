@@ -117,7 +117,7 @@ export function replicasLayoutChecks(): Checker {
 					return [];
 				}
 			);
-			if (lesson.steps[index]!.show.includes('images')) problems.push(...imageProblems(view, world.view));
+			if (lesson.steps[index]!.show?.includes('images')) problems.push(...imageProblems(view, world.view));
 			expect.soft(problems, `Replicas after ${lesson.steps[index]!.id}`).toEqual([]);
 			counts.steps++;
 			for (const size of tooHigh) counts[size]++;

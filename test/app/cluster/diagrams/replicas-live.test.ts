@@ -84,6 +84,14 @@ it.each([
 	expect(recentMoments(story, now + 5000, 1)).toEqual([]);
 });
 
+it('calls a task new once it has started, also without a story', () => {
+	const story = web().do('docker service scale -d web=7', 0);
+	const words = Array.from({ length: 15 }, () =>
+		wordsIn(layoutOf(story.do('', 1).world.view, { now: story.world.sim.now }))
+	);
+	expect(words.filter((one) => one.includes('web.7: new'))).toHaveLength(3);
+});
+
 it('rings one of the surplus tasks, and draws all of them as stopping', () => {
 	const story = web();
 	const framesOf = watchFrames(story.world);

@@ -55,6 +55,13 @@ export function remarkOf(
 	return hasTag ? { note: tagNote(moment, texts) } : undefined;
 }
 
+/** Labels a row's tasks with a tag. */
+export function tagged(tasks: readonly TaskMark[], tag: string, { replicas }: ClusterTexts): Remark | undefined {
+	const [task] = tasks;
+	const names = tasks.map(({ shortName }) => shortName);
+	return task && { note: { wordings: [replicas.tagged(names, tag), tag], tone: 'ink' }, task };
+}
+
 /**
  * Returns what the latest of the recent moments says about a row. Tags name their tasks, and the scheduler's choice has
  * no numbers, because the rows have changed since it counted.
@@ -77,10 +84,7 @@ export function newsOf(
 			return { note: { wordings, tone: 'good', sign: 'yes' }, traffic: 'to machine', task };
 		}
 		const tag = moment.tag ? texts.moments.tags[moment.tag] : remark?.note.wordings[0];
-		if (task && tag) {
-			const names = tasks.map(({ shortName }) => shortName);
-			return { ...remark, note: { wordings: [texts.replicas.tagged(names, tag), tag], tone: 'ink' }, task };
-		}
+		if (task && tag) return { ...remark, ...tagged(tasks, tag, texts)! };
 		if (remark) return remark;
 	}
 	return undefined;

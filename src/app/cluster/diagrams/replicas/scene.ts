@@ -11,7 +11,7 @@ import {
 import { isEnded } from '../../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { subtitlesOf, type Subtitle } from '../rows/row-head.ts';
-import { newsOf, remarkOf, verdictOf, type Note, type Traffic } from './notes.ts';
+import { newsOf, remarkOf, tagged, verdictOf, type Note, type Traffic } from './notes.ts';
 
 /** How an element is drawn in relation to the others. */
 export type Emphasis = 'subject' | 'usual' | 'dim';
@@ -60,19 +60,22 @@ export interface SceneOptions extends Occasion {
 	recent?: readonly Moment[] | undefined;
 }
 
-/** How long a task stays in view after it was stopped or replaced, in virtual ms. */
+/** How long a task stays in view after it was stopped, and counts as new after it has started, in virtual ms. */
 const LINGER_MS = 3000;
 /** A starting task only gets a word if it stays in one state for this long, in virtual ms. */
 const SLOW_MS = 4000;
 
 const isLingering = ({ state, since }: TaskMark, now: number): boolean =>
 	state === 'shutdown' && now - since < LINGER_MS;
+const isNew = ({ state, stopping, since }: TaskMark, now: number): boolean =>
+	state === 'running' && !stopping && now - since < LINGER_MS;
 
 /** Returns true if the passing of time changes the scene, even without an event. */
 export function dependsOnTime(view: ReplicasViewModel): boolean {
 	const { nodeRows, waiting, now } = view;
 	const isTimed = ({ tasks, history }: NodeRow): boolean =>
-		tasks.some(({ state }) => state !== 'running' && !isEnded(state)) || history.some((task) => isLingering(task, now));
+		tasks.some((task) => (task.state !== 'running' && !isEnded(task.state)) || isNew(task, now)) ||
+		history.some((task) => isLingering(task, now));
 	return waiting.length > 0 || nodeRows.some(isTimed) || lastDeadline(view) > now;
 }
 
@@ -108,7 +111,12 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 		const { mark, history, link } = node;
 		const own = mark.isFormer ? undefined : mark.machine;
 		const drawn = [...boxesOf(node), ...history.filter((task) => isLingering(task, now) || named.includes(task.id))];
-		const news = moment || isAsked ? undefined : newsOf(recent, node, drawn, leader, texts);
+		// A story only follows a few tasks, and a figure has none.
+		const fresh = node.tasks.filter((task) => isNew(task, now));
+		const news =
+			moment || isAsked
+				? undefined
+				: (newsOf(recent, node, drawn, leader, texts) ?? tagged(fresh, texts.moments.tags.new, texts));
 		const tasks = drawn.map((task) => taskScene(task, news?.task));
 		// A global service's task waits on its own node.
 		const placement = (!moment && !isAsked && node.tasks.find(isRefused)?.placement) || explained?.placement;
