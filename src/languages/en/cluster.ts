@@ -47,8 +47,8 @@ export const cluster = {
 	broken: brokenText,
 	events,
 	moments,
-	/** Appends a reason to a sentence. */
-	because: (reason: string): string => ` because ${reason}`,
+	/** Joins a sentence and its reason. The second part is left out if there's no room for it. */
+	because: (text: string, reason: string): [main: string, rest: string] => [text, ` because ${reason}`],
 	/** Pronouns and patterns that `explainCause` uses to avoid repeating names. */
 	refers: {
 		it: 'it',

@@ -42,7 +42,12 @@ export const cluster: ClusterTexts = {
 	broken: brokenText,
 	events,
 	moments,
-	because: (reason) => `，因为${/^\p{Script=Han}/u.test(reason) ? '' : ' '}${reason}`,
+	because(text, reason) {
+		// A command comes before its result, unless it's so long that the result would be cut off.
+		const [, machine, command] = /^你在 (\S+) 上执行了 (.{1,32})$/.exec(reason) ?? [];
+		if (command) return [`${text.includes(`${machine} 上`) ? '' : `在 ${machine} 上`}执行 ${command} 后，${text}`, ''];
+		return [text, `，因为${/^\p{Script=Han}/u.test(reason) ? '' : ' '}${reason}`];
+	},
 	refers: {
 		it: '它',
 		previous: '上一个任务',

@@ -159,7 +159,7 @@ describe('ingress', () => {
 			'web-fe.4 on wrk3 answered your request to mgr1:8080 through the routing mesh.'
 		);
 		expect(describeRequest(answered, 'zh-CN').headline).toBe(
-			'wrk3 上的 web-fe.4 通过路由网格响应了你对 mgr1:8080 的请求。'
+			'你访问 mgr1:8080，路由网格把请求转给了 wrk3 上的 web-fe.4。'
 		);
 	});
 

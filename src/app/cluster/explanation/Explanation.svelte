@@ -67,7 +67,7 @@
 
 	function withReason(event: SeenEvent): TwoParts {
 		const { text, causes } = explainerFor(session.facts.past).explain(event, settings.language);
-		return [text, causes[0] ? texts.because(causes[0].text) : ''];
+		return causes[0] ? texts.because(text, causes[0].text) : [text, ''];
 	}
 
 	let said = $derived.by((): { parts: TwoParts; time: number } | undefined => {

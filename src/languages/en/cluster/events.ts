@@ -341,7 +341,7 @@ export const events: Sentences = {
 			case 'preparing':
 				return `${its} is preparing to run ${name}`;
 			case 'ready':
-				return `${name} is ready to start${on}`;
+				return `${name} is waiting to start${on}`;
 			case 'starting':
 				return `${name} is starting${on}`;
 			case 'running':

@@ -333,7 +333,7 @@ export const events: Sentences = {
 			case 'preparing':
 				return `${its} 正在准备运行 ${name}`;
 			case 'ready':
-				return `${name}${on}准备就绪`;
+				return `${name} ${node ? `已分配到 ${node}，` : ''}等待启动`;
 			case 'starting':
 				return `${name} 正${at}启动`;
 			case 'running':

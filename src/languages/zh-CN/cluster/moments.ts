@@ -16,6 +16,14 @@ function desiredState({ service: { name, mode, replicas }, what, detail }: Event
 	return mode.startsWith('global') ? `每个节点都运行 ${name}` : `${name} 有 ${replicas} 个副本`;
 }
 
+/** Returns what a change sets, in brackets, or '' if there's nothing short to say. */
+function newSettings({ service: { mode, replicas }, what, detail }: EventOf<'service.change'>): string {
+	if (what === 'rolled back') return '（恢复成上一版）';
+	const { image } = serviceDetail(detail);
+	if (what === 'updated') return image ? `（使用 ${image}）` : '';
+	return mode.startsWith('global') ? '（每个节点一个副本）' : `（${replicas} 个副本）`;
+}
+
 const ROLES = { manager: '管理节点', worker: '工作节点' };
 
 export const moments: typeof english = {
@@ -82,13 +90,13 @@ export const moments: typeof english = {
 		stored({ event: change, leader, followers }, event) {
 			const copied = followers.length > 0 ? `，并复制给 ${listSome(followers).trimEnd()}` : '';
 			if (change.type === 'node.spec') return [event, `：${leader} 保存了这项修改${copied}`];
-			return [`${leader} 保存了新的期望状态`, `（${desiredState(change)}）${copied}`];
+			return [`${leader} 记下了 ${change.service.name} 的新配置`, `${newSettings(change)}${copied}`];
 		},
 		created: ({ tasks, isReplacement }) => [
 			isReplacement
 				? `领导者创建了新任务来接替 ${someTasks(tasks).trimEnd()}`
 				: `领导者创建了${tasks.length === 1 ? `任务 ${tasks[0]}` : ` ${tasks.length} 个任务`}`,
-			'，以达到期望状态'
+			'，让副本数符合期望'
 		],
 		pulled: ({ task }, event) => [event, `，供 ${task} 使用`],
 		running: ({ others }, event) => [event, others > 0 ? `，另外 ${others} 个新任务也已经在运行` : ''],
@@ -110,15 +118,15 @@ export const moments: typeof english = {
 		],
 		replacing: ({ tasks, kept, isStartFirst }) => [
 			isStartFirst
-				? `更新先为 ${someTasks(tasks)}创建了新任务，旧任务继续运行`
-				: `更新先让 ${someTasks(tasks)}停止，并创建了接替的新任务`,
+				? `先创建新任务，${someTasks(tasks)}暂时继续运行`
+				: `先停掉 ${someTasks(tasks).trimEnd()}，再创建新任务接替${tasks.length === 1 ? '它' : '它们'}`,
 			kept > 0 ? `，其余 ${kept} 个任务暂时不动` : ''
 		],
-		replaced: ({ task, node }) => [`新的 ${task} 运行起来了`, `，它在 ${node} 上`],
-		next: ({ task }) => [`这之后，更新才轮到 ${task}`, ''],
+		replaced: ({ task, node }) => [`新的 ${task} 已在 ${node} 上运行`, ''],
+		next: ({ task }) => [`然后才轮到 ${task}`, ''],
 		updated: ({ service, count, image, isRollback }) => [
-			`${isRollback ? '回滚' : '更新'}已经替换了 ${service} 的 ${count} 个任务`,
-			`，新任务正在运行${image ? ` ${image}` : ''}`
+			`${service} 的${count === 1 ? '任务已' : ` ${count} 个任务已全部`}${isRollback ? '回滚' : '更新'}`,
+			image ? `，现在运行的是 ${image}` : ''
 		],
 		sent: ({ client, address, machine }) => [
 			`${client ? `${client} ` : '你的浏览器'}向 ${address} 发送了请求`,

@@ -99,7 +99,7 @@ export const replicas: ClusterTexts['replicas'] = {
 			case 'lost':
 				return [{ runs: '仍在运行', unnoticed: '已停止', down: '失联' }[task.lost || 'down']];
 			case 'ready':
-				return [...(task.startsAt > now ? [line] : []), task.waits ? '等待启动' : '就绪'];
+				return [...(task.startsAt > now ? [line] : []), '等待启动'];
 			case 'failed':
 				return code === undefined ? [...(task.err ? [line] : []), '失败'] : [`退出码 ${code}`, '失败'];
 			case 'rejected':
@@ -132,7 +132,7 @@ export const replicas: ClusterTexts['replicas'] = {
 				return `${ago}启动`;
 			case 'ready':
 				if (task.startsAt > now) return `${lasting(task.startsAt - now + 999)}后启动`;
-				return task.waits ? '就绪，等待启动' : '就绪';
+				return '等待启动';
 			case 'failed':
 				if (code !== undefined) return `退出码 ${code}，${ago}`;
 				return task.err ? errorText(task.err) : `${ago}失败`;

@@ -63,9 +63,11 @@ export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
 		const withStatus = status >= 300 ? `（状态码 ${status}）` : '';
 		if (outcome === 'waiting') return `${request}还在等待响应`;
 		if (outcome === 'failed') return `${request}失败了${withStatus}${failure ? `，因为 ${reason(failure)}` : ''}`;
-		const mesh = via ? '通过路由网格' : '';
-		if (outcome === 'answered') return `${who} ${mesh}响应了${sender ? ' ' : ''}${request}${withStatus}`;
-		if (!passed) return `${request}${mesh}到达了 ${who}`;
+		const [visit, what] = outcome === 'answered' ? ['访问', '请求'] : ['连接', '连接'];
+		const sent = `${from}${visit} ${address}`;
+		if (via && (outcome === 'answered' || !passed)) return `${sent}，路由网格把${what}转给了 ${who}${withStatus}`;
+		if (outcome === 'answered') return `${sent}，${who} 返回了响应${withStatus}`;
+		if (!passed) return `${request}到达了 ${who}`;
 		const { chain, machine, port } = passed;
 		return `${request}到达了 ${who}，因为 ${machine} 的${chain === 'DOCKER-USER' ? ` ${chain} 链没有拦截` : '防火墙放行了'} ${port} 端口`;
 	},
