@@ -8,7 +8,7 @@ import { framesFor } from '../../../src/app/cluster/diagrams/rows/frame.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import type { Moment } from '../../../src/core/view/moments/story.ts';
-import { withImages } from '../../../src/core/view/replicas/images.ts';
+import { relevantImages, withImages } from '../../../src/core/view/replicas/images.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { layoutProblems, momentProblems, placesIn } from '../../app/cluster/diagrams/replicas-problems.ts';
@@ -68,7 +68,6 @@ export function checkReplicasStills(all: readonly Moment[], frames: readonly Clu
 /** Checks that the images fit, that no row moves for them, and that each machine names one of those that it has. */
 function imageProblems(plain: ReplicasViewModel, cluster: ClusterView): string[] {
 	const view = withImages(plain, cluster);
-	const { machines, isRelevant } = view.images!;
 	return LANGUAGES.flatMap((language) =>
 		(['stage', 'editor'] as const).flatMap((size) => {
 			const texts = CLUSTER_TEXTS[language];
@@ -80,7 +79,7 @@ function imageProblems(plain: ReplicasViewModel, cluster: ClusterView): string[]
 			const unnamed = layout.rows.filter(
 				({ node: { mark }, images }) =>
 					!mark.isFormer &&
-					machines.get(mark.machine)?.some(isRelevant) &&
+					relevantImages(view.images!, mark.machine).length > 0 &&
 					!images.some(({ label }) => label.startsWith(mark.machine))
 			);
 			return [

@@ -1,10 +1,9 @@
 // Checks the Replicas diagram's containers, new tasks, failures, versions and visitors.
-import { isNewTask } from '../../../src/app/cluster/diagrams/glyphs/task-style.ts';
+import { isNew } from '../../../src/app/cluster/diagrams/replicas/scene.ts';
 import { replicasView, type TaskMark } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';
 
-const SKIPPING_SPEED = 1000;
 const NEW_AT_MOST_MS = 10_000;
 const hasFailed = ({ state }: TaskMark): boolean => state === 'failed' || state === 'rejected';
 
@@ -39,7 +38,7 @@ export const claims: Claims = (world, compare) => {
 		for (const { tasks, history } of nodeRows) {
 			for (const task of tasks) {
 				const { id, name, version } = task;
-				if (isNewTask(task, now, SKIPPING_SPEED) && changedAt.has(id))
+				if (isNew(task, now) && changedAt.has(id))
 					compare('new tasks', `${name} is new`, true, now - changedAt.get(id)! <= NEW_AT_MOST_MS);
 				if (version !== '') {
 					compare('version labels', `the version of ${name}`, version, labels.get(id) ?? version);

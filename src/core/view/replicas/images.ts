@@ -14,10 +14,6 @@ export interface ImagesView {
 	registries: RegistryMark[];
 	/** The registry passwords that each machine holds. */
 	logins: ReadonlyMap<string, LoginMark[]>;
-	/** Returns false for an image from Docker Hub, unless the cluster has no images of the learner's own. */
-	isRelevant: (image: ImageName) => boolean;
-	/** Returns true if the image's name stands for different digests in different places. */
-	needsDigest: (image: ImageName) => boolean;
 }
 
 export interface LoginMark {
@@ -40,6 +36,10 @@ export interface RegistryMark {
 	/** Set for a registry outside the cluster that requires a login: the services that use it, and if they carry one. */
 	users?: { service: string; hasLogin: boolean }[];
 }
+
+/** 0 for an image from a private registry, 1 for one that was built here, and 2 for one from Docker Hub. */
+const rank = ({ repository, digest }: ImageName): number =>
+	/^[^/.:]*[.:][^/]*\//.test(repository) ? 0 : digest === '' ? 1 : 2;
 
 export function imagesView(view: ClusterView): ImagesView {
 	const { images, machines } = view;
@@ -66,20 +66,9 @@ export function imagesView(view: ClusterView): ImagesView {
 		...registry,
 		behind: [...used.values()].filter(({ image }) => isOutdatedIn(registry.images, image))
 	}));
-	const rank = ({ repository, digest }: ImageName): number =>
-		/^[^/.:]*[.:][^/]*\//.test(repository) ? 0 : digest === '' ? 1 : 2;
 	const sorted = (names: ImageName[]): ImageName[] =>
 		[...names].reverse().sort((a, b) => rank(a) - rank(b) || byName(imageName(b), imageName(a)));
-	const local = [...images.machines.values()].flat();
-	const hasOwn = local.some((image) => rank(image) < 2);
-	const known = [...local, ...registries.flatMap((one) => one.images), ...[...used.values()].map(({ image }) => image)];
-	const pushed = groupBy(
-		known.filter(({ digest }) => digest !== ''),
-		lastName
-	);
 	return {
-		isRelevant: (image) => !hasOwn || rank(image) < 2,
-		needsDigest: (image) => new Set(pushed.get(lastName(image))?.map(({ digest }) => digest)).size > 1,
 		machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])),
 		registries,
 		logins: groupBy(loginsOf(view), ({ machine }) => machine)
@@ -87,7 +76,22 @@ export function imagesView(view: ClusterView): ImagesView {
 }
 
 /** Returns an image's name without its registry, which a registry's own list leaves out. */
-const lastName = (image: ImageName): string => imageName(image).replace(/^.*\//, '');
+export const lastName = (image: ImageName): string => imageName(image).replace(/^.*\//, '');
+
+/** Returns a machine's images without those from Docker Hub, unless the cluster has no others. */
+export function relevantImages({ machines }: ImagesView, machine: string): ImageName[] {
+	const isOwn = (image: ImageName): boolean => rank(image) < 2;
+	const all = machines.get(machine) ?? [];
+	return [...machines.values()].flat().some(isOwn) ? all.filter(isOwn) : all;
+}
+
+/** Returns true if an image's name stands for another digest somewhere else. */
+export function isAmbiguous({ machines, registries }: ImagesView, image: ImageName): boolean {
+	const inRegistries = registries.flatMap(({ images, behind }) => [...images, ...behind.map((one) => one.image)]);
+	return [...[...machines.values()].flat(), ...inRegistries].some(
+		(other) => other.digest !== '' && other.digest !== image.digest && lastName(other) === lastName(image)
+	);
+}
 
 const registryOf = (image: string): string => /^([^/.:]*[.:][^/]*)\//.exec(image)?.[1] ?? 'docker.io';
 

@@ -9,8 +9,6 @@ const images = [
 	{ repository: `${registry}/redis`, tag: 'latest', digest: '' }
 ];
 const view: ImagesView = {
-	isRelevant: ({ repository }) => repository !== 'nginx',
-	needsDigest: () => false,
 	machines: new Map([['moby', images]]),
 	registries: [
 		{
@@ -46,6 +44,8 @@ it('only shows the images that matter, and a digest only if the name is ambiguou
 			.onNode('moby', 1000)[1]!
 			.flatMap(({ labels }) => labels.map(({ text }) => text));
 	expect(wordsIn(view)).toEqual(['redis:latest', 'not pushed', 'logged in']);
-	expect(wordsIn({ ...view, isRelevant: () => true })).not.toContain('@0a1b2c3');
-	expect(wordsIn({ ...view, isRelevant: () => true, needsDigest: () => true })).toContain('@0a1b2c3');
+	const machines = new Map([['moby', [images[0]!]]]);
+	expect(wordsIn({ ...view, machines })).toEqual(['nginx:alpine', 'logged in']);
+	machines.set('node1', [{ ...images[0]!, digest: 'sha256:ffffffffff' }]);
+	expect(wordsIn({ ...view, machines })).toEqual(['nginx:alpine', '@0a1b2c3', 'logged in']);
 });

@@ -1,6 +1,12 @@
 // Lays out images and passwords as chips: in the machines' rows, and on the registries' sheets below the panel.
 import type { ImageName } from '../../../../core/trace-events.ts';
-import type { ImagesView, RegistryMark } from '../../../../core/view/replicas/images.ts';
+import {
+	isAmbiguous,
+	lastName,
+	relevantImages,
+	type ImagesView,
+	type RegistryMark
+} from '../../../../core/view/replicas/images.ts';
 import { imageName, shortDigest } from '../../../../core/view/text/names.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
@@ -39,8 +45,8 @@ export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): Imag
 	/** @param isShort true to leave out the registry's address */
 	function imageChips(all: readonly ImageName[], most: number, where: string, width: number, isShort: boolean): Chip[] {
 		const shown = all.slice(0, most).map((image, i) => {
-			const name = isShort ? imageName(image).replace(/^.*\//, '') : imageName(image);
-			const detail = image.digest === '' ? t.notPushed : view.needsDigest(image) ? `@${shortDigest(image)}` : '';
+			const name = isShort ? lastName(image) : imageName(image);
+			const detail = image.digest === '' ? t.notPushed : isAmbiguous(view, image) ? `@${shortDigest(image)}` : '';
 			return chip(`${where} ${i}`, 'image', t.label(image, where), [name, NAME], detail, width);
 		});
 		const more = all.length - shown.length;
@@ -48,7 +54,7 @@ export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): Imag
 	}
 	return {
 		onNode(machine, width) {
-			const images = (view.machines.get(machine) ?? []).filter(view.isRelevant);
+			const images = relevantImages(view, machine);
 			const logins = (wording: number): Chip[] =>
 				(view.logins.get(machine) ?? []).map((login, i) =>
 					chip(`${machine} login ${i}`, 'key', t.loginSentence(login), [t.login(login)[wording]!, sans(11)], '', width)

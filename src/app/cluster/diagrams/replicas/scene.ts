@@ -67,7 +67,7 @@ const SLOW_MS = 4000;
 
 const isLingering = ({ state, since }: TaskMark, now: number): boolean =>
 	state === 'shutdown' && now - since < LINGER_MS;
-const isNew = ({ state, stopping, since }: TaskMark, now: number): boolean =>
+export const isNew = ({ state, stopping, since }: TaskMark, now: number): boolean =>
 	state === 'running' && !stopping && now - since < LINGER_MS;
 
 /** Returns true if the passing of time changes the scene, even without an event. */
