@@ -451,7 +451,7 @@ export const CASES: readonly Case[] = [
 	{ name: 'ingress-answered', about: 'the same request has its answer', diagrams: ['ingress'], build: ingressAnswered },
 	{
 		name: 'partition',
-		about: 'side B, the minority, keeps asking for votes; side A goes on',
+		about: 'the minority keeps asking for votes, and the majority goes on',
 		diagrams: ['raft', 'replicas'],
 		build: partition
 	},

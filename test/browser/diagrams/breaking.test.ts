@@ -28,22 +28,14 @@ const faults = (page: Page): Promise<string[]> =>
 		(await window.swarmlab.recording()).inputs.flatMap((input) => (input.type === 'fault' ? [input.text] : []))
 	);
 
-async function centre(mark: Locator): Promise<{ x: number; y: number }> {
-	const box = (await mark.boundingBox())!;
-	return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
-
 const manager = (page: Page, name: string): Locator => page.locator(`.focus [data-mark="manager ${name}"]`);
 
-/** Returns a horizontal line that separates the first manager, at the top of the ring, from the other two. */
+/** Returns a horizontal line between the first row and the second. It starts left of the rows. */
 async function lineBelowFirst(page: Page): Promise<[{ x: number; y: number }, { x: number; y: number }]> {
-	const top = await centre(manager(page, 'mgr1'));
-	const left = await centre(manager(page, 'mgr3'));
-	const right = await centre(manager(page, 'mgr2'));
-	const y = (top.y + left.y) / 2 + 12;
+	const { x, y, width, height } = (await manager(page, 'mgr1').boundingBox())!;
 	return [
-		{ x: left.x - 20, y },
-		{ x: right.x + 20, y: y + 2 }
+		{ x: x - 10, y: y + height + 1 },
+		{ x: x + width - 20, y: y + height + 2 }
 	];
 }
 
@@ -59,8 +51,6 @@ describe('the network', () => {
 	it('is cut by a line drawn with the mouse, once the two sides are confirmed', async () => {
 		const page = await raft();
 		const [from, to] = await lineBelowFirst(page);
-		// Start the drag further left, because pressing on mgr3 or its timer ring doesn't start a partition line.
-		from.x -= 100;
 		await page.mouse.move(from.x, from.y);
 		await page.mouse.down();
 		await page.mouse.move((from.x + to.x) / 2, to.y, { steps: 4 });
@@ -126,25 +116,24 @@ describe('the network', () => {
 	});
 });
 
-it('a click on the connection between two managers offers delay, loss and a cut', { tags: 'full' }, async () => {
+it('the connection between two managers can be delayed, made lossy and cut, and then has a mark', { tags: 'full' }, async () => {
 	const page = await raft();
 	const link = page.locator('.focus [data-link="mgr1 mgr2"]');
 	const menu = page.getByRole('menu', { name: t.link('mgr1', 'mgr2') });
-	for (const row of [t.delay(200), t.loss(30), t.cut]) {
-		const { x, y } = await centre(link);
-		await page.mouse.click(x, y);
+	await choose(page, 'mgr1', t.links, 'mgr2', t.delay(200));
+	for (const row of [t.loss(30), t.cut]) {
+		await link.locator('circle').first().click();
 		await menu.getByRole('menuitem', { name: row }).click();
 		await menu.waitFor({ state: 'detached' });
 	}
 	expect(await faults(page)).toEqual(['delay mgr1-mgr2 200ms', 'drop mgr1-mgr2 30%', 'cut mgr1-mgr2']);
 	await expect.poll(() => link.getAttribute('class')).toContain('cut');
 	await site.picture(page, 'breaking-link');
-	const { x, y } = await centre(link);
-	await page.mouse.click(x, y);
+	await link.locator('circle').first().click();
 	// The item that repairs the fault is listed first.
 	expect(await menu.getByRole('menuitem').first().textContent()).toContain(t.healLink);
 	await page.keyboard.press('Enter');
-	await expect.poll(() => link.getAttribute('class')).not.toContain('cut');
+	await expect.poll(() => link.count()).toBe(0);
 	await expect.poll(() => broken(page).count()).toBe(0);
 });
 

@@ -5,7 +5,7 @@ import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { breaking as zh } from '../../../src/languages/zh-CN/cluster/breaking.ts';
 import { isFocused, startSandbox, useSite } from '../support/site.ts';
-import { centre, PHONE, showPane } from '../support/touch.ts';
+import { PHONE, showPane } from '../support/touch.ts';
 import { waitForAnimations, waitVirtual } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
@@ -186,11 +186,14 @@ it('the network is cut with a finger by picking the sides', { tags: 'full' }, as
 });
 
 describe('a custom fault value', () => {
+	async function openLinkMenu(page: Page): Promise<void> {
+		await page.locator('.focus [data-mark="manager mgr1"]').click();
+		for (const name of [t.links, 'mgr2']) await page.getByRole('menuitem', { name }).click();
+	}
+
 	it('is typed for a connection, in milliseconds or seconds', async () => {
 		const page = await raft();
-		const link = page.locator('.focus [data-link="mgr1 mgr2"]');
-		const { x, y } = await centre(link);
-		await page.mouse.click(x, y);
+		await openLinkMenu(page);
 		await page.getByRole('menuitem', { name: t.otherDelay }).click();
 		const dialog = page.getByRole('dialog', { name: t.value.title.delay });
 		await dialog.getByRole('textbox').fill('350');
@@ -205,8 +208,7 @@ describe('a custom fault value', () => {
 
 	it('has the same limits as the command, and explains them', { tags: 'full' }, async () => {
 		const page = await raft();
-		const { x, y } = await centre(page.locator('.focus [data-link="mgr1 mgr2"]'));
-		await page.mouse.click(x, y);
+		await openLinkMenu(page);
 		await page.getByRole('menuitem', { name: t.otherLoss }).click();
 		const dialog = page.getByRole('dialog', { name: t.value.title.loss });
 		const field = dialog.getByRole('textbox');

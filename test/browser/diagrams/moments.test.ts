@@ -36,8 +36,8 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	await expect.poll(sentence).toMatch(/mgr[23] voted for mgr[23]/);
 	// At this point of the replay, the diagram shows a vote for a candidate that isn't the leader yet.
 	await expect
-		.poll(() => page.locator('.focus [data-note] text').allTextContents())
-		.toEqual([t.tags.majority, t.arrows.yes]);
+		.poll(() => page.locator('.focus [data-bubble] text').allTextContents())
+		.toEqual([expect.stringMatching(/time's up/i), 'Vote for me?', 'Yes', expect.stringMatching(/^2 votes.*enough$/)]);
 	const roles = (role: string): Promise<number> => page.locator(`.focus [data-role=${role}]`).count();
 	expect([await roles('candidate'), await roles('leader')]).toEqual([1, 0]);
 	expect(await line.locator('[aria-live]').textContent()).toContain('voted for');
@@ -49,7 +49,8 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	await page.keyboard.type('echo still here');
 	await shows(page, 'mgr2', /echo still here$/);
 	await expect.poll(sentence).toMatch(/became leader/);
-	expect(await page.locator('[data-arrow]').count()).toBe(0);
+	// The election stays in the picture, with its result.
+	expect(await page.locator('.focus [data-bubble] text').last().textContent()).toMatch(/^2 votes.*leader$/);
 	await page.evaluate(() => window.swarmlab.play());
 	expect((await page.evaluate(() => window.swarmlab.run('docker node ls', { node: 'mgr2' }))).code).toBe(0);
 });

@@ -15,11 +15,11 @@ const replicas = (name: string) => replicasView(cluster(name), () => 'worker');
 const ingress = (name: string) => ingressView(cluster(name), () => 'worker');
 
 describe('Raft', () => {
-	it('names the sides of a partition, and says which has a quorum', () => {
+	it('names the sides of a partition in the order of their rows, and says which has a quorum', () => {
 		const { partition, quorum, managers } = raft('partition');
 		expect(partition!.sides.map(({ letter, isMajority, running }) => [letter, isMajority, running])).toEqual([
-			['A', true, 2],
-			['B', false, 1]
+			['A', false, 1],
+			['B', true, 2]
 		]);
 		expect(quorum).toMatchObject({ of: 3, needed: 2, reachable: 2, tolerates: 1, holds: true });
 		expect(managers.map(({ machine, role, term }) => [machine, role, term])).toEqual([

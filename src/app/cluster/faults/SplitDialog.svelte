@@ -79,7 +79,8 @@
 	<dl aria-live="polite">
 		{#each sides as names, i (i)}
 			<div>
-				<dt>{t.side('AB'[i]!)}</dt>
+				<!-- As in the diagrams, side A is the one with the first machine. -->
+				<dt>{t.side(names.includes(session.machines[0]!.name) ? 'A' : 'B')}</dt>
 				<dd>{names.join(', ') || t.nobody}</dd>
 			</div>
 		{/each}
