@@ -8,15 +8,16 @@
 	import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app/app.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
+	import Labels from '../glyphs/Labels.svelte';
+	import type { Label } from '../layout/labels.ts';
 	import { translate } from '../motion.ts';
-	import type { LinkLabel } from './labels.ts';
 	import type { LinkPath } from './app-layout.ts';
 
 	interface Props {
 		link: AppLink;
 		view: AppViewModel;
 		way: LinkPath;
-		labels: readonly LinkLabel[];
+		labels: readonly Label[];
 		language: Language;
 	}
 
@@ -56,7 +57,7 @@
 		{/if}
 		<circle class="ring" cx="-8" r="10" />
 	</g>
-	{#each labels as { text, look, x, y }, i (i)}<text class={look} {x} {y} aria-hidden="true">{text}</text>{/each}
+	<g aria-hidden="true"><Labels {labels} /></g>
 </g>
 
 <style>
@@ -89,28 +90,5 @@
 		stroke: var(--bad-ink);
 		stroke-width: 2.4;
 		stroke-linecap: round;
-	}
-
-	text {
-		fill: var(--ink-2);
-		stroke: var(--paper);
-		stroke-width: 3;
-		stroke-linejoin: round;
-		paint-order: stroke;
-		font: 400 11px/1 var(--sans);
-		text-anchor: middle;
-	}
-
-	.name {
-		fill: var(--ink);
-		font-family: var(--mono);
-	}
-
-	.reason {
-		font-weight: 600;
-	}
-
-	.failing :is(.reason, .count) {
-		fill: var(--bad-ink);
 	}
 </style>

@@ -63,7 +63,9 @@
 	});
 	let shown = $derived(collapseStacks(whole, layout.folded));
 	let labels = $derived(linkLabels(shown, layout, texts));
-	let bottom = $derived(Math.max(layout.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
+	let bottom = $derived(
+		Math.max(layout.height, max([...labels.values()].flat(), ({ y, height }) => y + height + 2) ?? 0)
+	);
 	let caption = $derived.by(() => {
 		const most = isLow ? Math.floor((mapHeight - bottom) / NOTE.line) : isPhone ? 5 : noteLines;
 		const lines = captionOf(notes, space.width - 2 * NOTE.margin, most, texts);

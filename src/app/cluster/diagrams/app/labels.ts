@@ -3,19 +3,18 @@ import type { AppNote } from '../../../../languages/narration/app-text.ts';
 import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app/app.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
-import { textWidth, wrap, wrapName } from '../layout/text.ts';
+import { labelAt, mono, sans, widthIn, type Font, type Label } from '../layout/labels.ts';
+import { wrap, wrapName } from '../layout/text.ts';
 import { titleWidth } from './arrange.ts';
 import { STACK, type AppLayout, type LinkPath } from './app-layout.ts';
 
-/** A line of text beside a link. `x` is the centre of the text. */
-export interface LinkLabel {
+/** A line of text beside a link, before it has a position. */
+interface Line {
 	text: string;
 	look: 'name' | 'reason' | 'count';
-	x: number;
-	y: number;
 }
 
-type Line = Pick<LinkLabel, 'text' | 'look'>;
+const FONTS: Record<Line['look'], Font> = { name: mono(11, 500), reason: sans(11, 600), count: sans(11) };
 const LINE = 13;
 const MAX_NAMES = 2;
 /** Extra distances between a label and its link, in px, that are tried in order until the label fits. */
@@ -25,9 +24,9 @@ const SHIFTS = [0, 5, 12];
  * Positions the labels of all links: names above the line, and failures or request counts below it. Failures are placed
  * first, and labels that don't fit are omitted.
  */
-export function linkLabels(view: AppViewModel, layout: AppLayout, texts: ClusterTexts): Map<string, LinkLabel[]> {
+export function linkLabels(view: AppViewModel, layout: AppLayout, texts: ClusterTexts): Map<string, Label[]> {
 	const { links } = view;
-	const labels = new Map(links.map(({ key }): [string, LinkLabel[]] => [key, []]));
+	const labels = new Map(links.map(({ key }): [string, Label[]] => [key, []]));
 	const taken: Box[] = [
 		...[...layout.boxes.values()].flatMap((box) => [
 			box,
@@ -56,7 +55,11 @@ export function linkLabels(view: AppViewModel, layout: AppLayout, texts: Cluster
 		const spot = lines.length > 0 && takeSpot(spots, extent, taken);
 		if (!spot) return false;
 		const top = spot.y - extent.height / 2;
-		labels.get(link.key)!.push(...lines.map((line, i) => ({ ...line, x: spot.x, y: top + i * LINE + 10 })));
+		for (const [i, line] of lines.entries()) {
+			const tone = line.look === 'name' ? 'ink' : link.isFailing ? 'bad' : 'quiet';
+			const label = labelAt(line.text, spot.x - widthOf(line) / 2, top + i * LINE + 6, FONTS[line.look], tone);
+			labels.get(link.key)!.push({ ...label, ground: 'halo' });
+		}
 		return true;
 	};
 	const as = (look: Line['look'], strings: string[]): Line[] => strings.map((text) => ({ text, look }));
@@ -87,7 +90,7 @@ export function linkLabels(view: AppViewModel, layout: AppLayout, texts: Cluster
 	return labels;
 }
 
-const widthOf = ({ text, look }: Line): number => textWidth(text, 11, look === 'name' ? 'mono' : 'sans', 600);
+const widthOf = ({ text, look }: Line): number => widthIn(text, FONTS[look]);
 
 /** Returns the x coordinate of a label's centre. Labels go near the end of their link, where the line is horizontal. */
 function middleOf({ label: { left, right }, end, heading }: LinkPath, width: number): number {

@@ -8,9 +8,11 @@
 	const ASCENT = 0.86;
 </script>
 
-{#each labels as { text, x, y, font, tone }, i (i)}
+{#each labels as { text, x, y, width, height, font, tone, ground }, i (i)}
+	{#if ground === 'plate'}<rect x={x - 2} {y} width={width + 4} {height} rx="2" />{/if}
 	<text
 		class="{tone} {font.face}"
+		class:halo={ground === 'halo'}
 		x={round(x)}
 		y={round(y + font.px * ASCENT)}
 		font-size={font.px}
@@ -44,5 +46,20 @@
 
 	.bad {
 		fill: var(--bad-ink);
+	}
+
+	.inverse {
+		fill: var(--on-solid);
+	}
+
+	.halo {
+		stroke: var(--paper);
+		stroke-width: 3.5;
+		stroke-linejoin: round;
+		paint-order: stroke;
+	}
+
+	rect {
+		fill: var(--paper);
 	}
 </style>

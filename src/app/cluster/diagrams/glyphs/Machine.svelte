@@ -14,13 +14,11 @@
 		r: number;
 		/** True if the manager is a Raft candidate, which is drawn with a dashed outline. */
 		candidate?: boolean;
-		/** SVG fill for hatching the machine. Set if the machine is unreachable from the selected viewpoint. */
-		hatch?: string | undefined;
 		/** True to include a focus ring. */
 		ring?: boolean;
 	}
 
-	let { mark, r, candidate = false, hatch, ring = false }: Props = $props();
+	let { mark, r, candidate = false, ring = false }: Props = $props();
 	let side = $derived(2 * r - 2);
 	let outline = $derived(machineOutline(mark.shape, r));
 	let far = $derived(mark.condition === 'down' || mark.condition === 'off');
@@ -33,10 +31,6 @@
 	{#if mark.shape === 'manager'}
 		{#if mark.leader}<polygon class="second" points={hexagon(r + (r <= 11 ? 2.8 : 6))} />{/if}
 		<path class="body" d={outline} />
-		{#if hatch}
-			<path class="hatched" d={outline} fill={hatch} />
-			{#if r > 16}<rect class="label-ground" x={-r * 0.8} y={-r * 0.46} width={r * 1.6} height={r * 0.98} rx="3" />{/if}
-		{/if}
 		{#if ring}<polygon class="ring" points={hexagon(r + 11)} />{/if}
 	{:else}
 		<path class="body" d={outline} />
@@ -45,7 +39,6 @@
 			<path class="bays" d={bays} />
 			<path class="lights" d={lights} stroke-width={Math.max(1.8, side / 7)} />
 		{/if}
-		{#if hatch}<path class="hatched" d={outline} fill={hatch} />{/if}
 		{#if ring}<rect
 				class="ring"
 				x={-side / 2 - 4.5}
@@ -140,15 +133,6 @@
 
 	.bays {
 		stroke-width: 1.2;
-	}
-
-	.hatched {
-		stroke: none;
-	}
-
-	/* Keeps the hatching away from the name and term that the Raft diagram writes into a manager. */
-	.label-ground {
-		fill: var(--panel);
 	}
 
 	.sign {

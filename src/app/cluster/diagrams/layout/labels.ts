@@ -7,14 +7,16 @@ export interface Font {
 	weight: 500 | 600;
 }
 
-/** A text's colour. 'inherit' takes it from the enclosing element's `color`. */
-export type Tone = 'ink' | 'quiet' | 'good' | 'bad' | 'inherit';
+/** A text's colour. 'inverse' is for a solid background, and 'inherit' takes the enclosing element's `color`. */
+export type Tone = 'ink' | 'quiet' | 'good' | 'bad' | 'inverse' | 'inherit';
 
 /** One line of text, with the box that it takes up. */
 export interface Label extends Box {
 	text: string;
 	font: Font;
 	tone: Tone;
+	/** What keeps the text readable on a line or a pattern: an outline around its letters, or a rectangle. */
+	ground?: 'halo' | 'plate';
 }
 
 export const sans = (px: number, weight: Font['weight'] = 500): Font => ({ px, face: 'sans', weight });

@@ -3,7 +3,7 @@
 	import Labels from '../glyphs/Labels.svelte';
 	import { straight } from '../layout/paths.ts';
 	import { round } from '../motion.ts';
-	import { travel } from '../replicas/travel.ts';
+	import { travel } from '../travel.ts';
 	import type { Timers } from './timers.ts';
 
 	let { timers, now, moves }: { timers: Timers; now: number; moves: boolean } = $props();

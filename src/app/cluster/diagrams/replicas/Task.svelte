@@ -6,7 +6,7 @@
 	import type { Box } from '../layout/boxes.ts';
 	import { glide, outlineChange, translate, type Point } from '../motion.ts';
 	import type { TaskItem } from './seats.ts';
-	import { travel } from './travel.ts';
+	import { travel } from '../travel.ts';
 
 	interface Props {
 		place: TaskItem & Box;

@@ -12,11 +12,12 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import { enlarger } from '../frame/enlarge.ts';
+	import Labels from '../glyphs/Labels.svelte';
 	import CheckMark from './CheckMark.svelte';
-	import { PX } from './labels.ts';
+	import { chartLabel } from './labels.ts';
 	import type { Span } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';
-	import { isAlarm, PAD, RolloutLayout, TITLE_PX, type RolloutSpace } from './rollout-layout.ts';
+	import { isAlarm, PAD, RolloutLayout, type RolloutSpace } from './rollout-layout.ts';
 	import TaskLifecycle from './TaskLifecycle.svelte';
 	import WaitBracket from './WaitBracket.svelte';
 
@@ -27,8 +28,6 @@
 
 	let { rollout, room, language, onfocus, onlook }: Props = $props();
 	const patterns = $props.id();
-	/** Distance from the vertical centre of a text line to its baseline, in px. */
-	const BASELINE_OFFSET = 4;
 	let texts = $derived(CLUSTER_TEXTS[language].rollout);
 	const enlarge = enlarger();
 	let { layout, space, zoom } = $derived(
@@ -91,20 +90,18 @@
 			</pattern>
 		{/each}
 	</defs>
-	<g class="chart" font-size={PX}>
+	<g class="chart">
 		<g
 			data-mark="service {rollout.service.id}"
 			data-seq={rollout.service.seq}
 			role="img"
 			aria-label={texts.about(rollout.service.name, texts.status(rollout))}
 		>
-			{#each layout.title as { text, y }, i (i)}
-				<text class="strong" x={PAD} y={y + BASELINE_OFFSET} font-size={TITLE_PX}>{text}</text>
-			{/each}
+			<Labels labels={layout.title} />
 			<rect
 				class="ring"
 				x={PAD - 5}
-				y={layout.title[0]!.y - 11}
+				y={layout.title[0]!.y - 4.5}
 				width={Math.max(0, space.width - space.reserved - 2 * PAD + 10)}
 				height={layout.title.length * 20 + 1}
 				rx="4"
@@ -161,9 +158,7 @@
 						aria-label={texts.about(texts.flags[state], onlook ? texts.look(clock(t)) : clock(t))}
 					>
 						<rect class="tag" x={tag[0]} y={y - 9} width={tag[1] - tag[0]} height="18" rx="3" />
-						<text class={isAlarm(state) ? 'inverse' : 'strong'} x={tag[0] + 7} y={y + BASELINE_OFFSET}
-							>{texts.flags[state]}</text
-						>
+						<Labels labels={[chartLabel(texts.flags[state], tag[0] + 7, y, isAlarm(state) ? 'inverse' : 'strong')]} />
 						<rect class="ring" x={tag[0] - 3} y={y - 12} width={tag[1] - tag[0] + 6} height="24" rx="5" />
 					</g>
 				{/if}
@@ -191,48 +186,12 @@
 					/>
 				{/if}
 			{/each}
-			{#each layout.labels.placed as { text, x, y, tone, plate }, i (i)}
-				{#if plate}<rect class="plate" x={x - 2} y={y - 5.5} width={plate + 4} height="11" rx="2" />{/if}
-				<text class={tone} x={x + (plate ?? 0) / 2} y={y + BASELINE_OFFSET} text-anchor={plate ? 'middle' : undefined}
-					>{text}</text
-				>
-			{/each}
+			<Labels labels={layout.labels.placed} />
 		</g>
 	</g>
 </Drawing>
 
 <style>
-	text {
-		fill: var(--ink);
-	}
-
-	.quiet {
-		fill: var(--ink-2);
-	}
-
-	.strong,
-	.bad,
-	.ok,
-	.inverse {
-		font-weight: 600;
-	}
-
-	.bad {
-		fill: var(--bad-ink);
-		stroke: var(--paper);
-		stroke-width: 4;
-		stroke-linejoin: round;
-		paint-order: stroke;
-	}
-
-	.ok {
-		fill: var(--ok-ink);
-	}
-
-	.inverse {
-		fill: var(--on-solid);
-	}
-
 	.labels {
 		pointer-events: none;
 	}
@@ -241,8 +200,7 @@
 		cursor: pointer;
 	}
 
-	.plot,
-	.plate {
+	.plot {
 		fill: var(--paper);
 	}
 

@@ -15,8 +15,9 @@ import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts'
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
 import { isStrip, type DiagramSize } from '../diagram-props.ts';
-import { textWidth, wrap } from '../layout/text.ts';
-import { Labels, LINE, PX, widthOf, type Label } from './labels.ts';
+import type { Label } from '../layout/labels.ts';
+import { wrap } from '../layout/text.ts';
+import { chartLabel, LabelSpace, LINE, PX, widthOf, type Look } from './labels.ts';
 import { bracketOf, isIdle, lanesOf, PITCH, placeBar, type BarLayout, type Bracket, type Span } from './lanes.ts';
 
 export type LegendKey = keyof ClusterTexts['rollout']['legend'];
@@ -30,7 +31,7 @@ export interface RolloutSpace {
 }
 
 export const PAD = 12;
-export const TITLE_PX = 13;
+const TITLE_PX = 13;
 /** Width, in px, of the margin to the right of the chart, where countdowns and failure reasons are shown. */
 const NOTES = 190;
 const UPDATE_ROW = 24;
@@ -45,8 +46,8 @@ const LOOK_AHEAD_MS = 20_000;
 /** Computes the positions of all elements of the Rollout diagram, from top to bottom. */
 export class RolloutLayout {
 	readonly scale: ScaleLinear<number, number>;
-	readonly labels = new Labels();
-	readonly title: { text: string; y: number }[] = [];
+	readonly labels = new LabelSpace();
+	readonly title: Label[] = [];
 	readonly flags: { t: number; state: UpdateState; x: number; y: number; tag: Span | undefined }[] = [];
 	readonly brackets: Bracket[] = [];
 	readonly bars: { bar: TaskBar; place: BarLayout }[] = [];
@@ -136,7 +137,7 @@ export class RolloutLayout {
 		return wrap(text, this.edge - PAD, PX, 'sans', 600);
 	}
 
-	private paragraph(text: string, tone: Label['tone']): void {
+	private paragraph(text: string, tone: Look): void {
 		for (const line of this.linesOf(text)) this.labels.putAt(line, PAD, this.nextLine(LINE), tone);
 	}
 
@@ -154,13 +155,14 @@ export class RolloutLayout {
 			'sans',
 			600
 		))
-			this.title.push({ text, y: this.nextLine(20) });
+			this.title.push(chartLabel(text, PAD, this.nextLine(20), 'strong', TITLE_PX));
 		if (space.size === 'peek') return;
-		const { text, y } = this.title.at(-1)!;
+		const last = this.title.at(-1)!;
+		const y = last.y + last.height / 2;
 		const settings = rollout.update ? texts.update(rollout.update) : '';
-		const beside = PAD + textWidth(text, TITLE_PX, 'sans', 600) + 14;
+		const beside = PAD + last.width + 14;
 		if (!this.labels.put([settings], [beside, right], y, 'quiet') && !this.isLow) this.paragraph(settings, 'quiet');
-		if (rollout.culprit) this.paragraph(texts.cause(rollout.culprit), hasCompleted(rollout.culprit) ? 'plain' : 'bad');
+		if (rollout.culprit) this.paragraph(texts.cause(rollout.culprit), hasCompleted(rollout.culprit) ? 'ink' : 'bad');
 		if (rollout.leftOut > 0) this.paragraph(texts.leftOut(rollout.leftOut), 'quiet');
 		if (!this.isLow) this.height += 5;
 	}
@@ -262,9 +264,9 @@ export class RolloutLayout {
 		}
 		const isSolid = ({ phase }: (typeof phases)[number]): boolean => phase === 'listening' || phase === 'running';
 		if (
-			!phases.some((one) => isSolid(one) && labels.put(names, inside(one.span), y, bar.isEarlier ? 'plain' : 'inverse'))
+			!phases.some((one) => isSolid(one) && labels.put(names, inside(one.span), y, bar.isEarlier ? 'ink' : 'inverse'))
 		)
-			phases.some((one) => !isSolid(one) && labels.put(names, inside(one.span), y, 'plain', true));
+			phases.some((one) => !isSolid(one) && labels.put(names, inside(one.span), y, 'ink', true));
 		const after = Math.max(span[1], ...brackets.map(({ to }) => to)) + 9;
 		for (const one of phases)
 			if (one.phase === 'pulling' || one.phase === 'starting')
@@ -298,7 +300,7 @@ export class RolloutLayout {
 		if (this.space.size === 'peek') return;
 		const isAlone = rollout.visitors.length === 1;
 		const isNamed = this.rowName([isAlone ? CLUSTER_TEXTS[this.language].visitors.title : row.site], y);
-		const tone = row.failed > 0 || row.isFailingNow ? 'bad' : 'ok';
+		const tone = row.failed > 0 || row.isFailingNow ? 'bad' : 'good';
 		const count = isNamed ? texts.failed(row) : texts.about(row.site, texts.failed(row));
 		const why = whyFailed(row, this.language);
 		this.height += 2;
@@ -313,7 +315,7 @@ export class RolloutLayout {
 	private placeAxis(): void {
 		const { rollout, texts, labels, x } = this;
 		const y = this.nextLine(AXIS);
-		const centred = (text: string, at: number, tone: Label['tone']): boolean =>
+		const centred = (text: string, at: number, tone: Look): boolean =>
 			labels.putAt(text, Math.min(at - widthOf(text) / 2, this.edge - widthOf(text)), y, tone);
 		if (rollout.isLive) centred(texts.now, x(rollout.to), 'strong');
 		else if (rollout.later === undefined) labels.put([texts.settled], [x(rollout.to) + 8, this.edge], y, 'quiet');

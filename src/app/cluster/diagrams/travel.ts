@@ -1,6 +1,6 @@
 import { interpolateNumber, piecewise } from 'd3';
-import { EASE, round, TIMES, type Point } from '../motion.ts';
-import { tween } from '../tween.ts';
+import { EASE, round, TIMES, type Point } from './motion.ts';
+import { tween } from './tween.ts';
 
 /**
  * Svelte action that brings a new element to its place along a route.
