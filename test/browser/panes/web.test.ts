@@ -92,6 +92,16 @@ describe('the browser', () => {
 		await site.picture(page, 'web-refused-zh');
 	});
 
+	it('shows a whole form without scrolling on a laptop', { tags: 'full' }, async () => {
+		const page = await site.open('#/lesson/ship-database/install', { viewport: { width: 1366, height: 768 } });
+		await page.locator('[role=tab][data-pane=web]').click();
+		await visit(page, 'mgr1:8082');
+		const below = await frame(page)
+			.locator('form')
+			.evaluate((form) => form.getBoundingClientRect().bottom - innerHeight);
+		expect(below).toBeLessThanOrEqual(0);
+	});
+
 	it('submits a form over the simulated network only', async () => {
 		const page = await site.open('#/sandbox');
 		const reply = (body: string) => ({ status: 200, type: 'text/html', body });
