@@ -116,26 +116,30 @@ describe('the network', () => {
 	});
 });
 
-it('the connection between two managers can be delayed, made lossy and cut, and then has a mark', { tags: 'full' }, async () => {
-	const page = await raft();
-	const link = page.locator('.focus [data-link="mgr1 mgr2"]');
-	const menu = page.getByRole('menu', { name: t.link('mgr1', 'mgr2') });
-	await choose(page, 'mgr1', t.links, 'mgr2', t.delay(200));
-	for (const row of [t.loss(30), t.cut]) {
+it(
+	'the connection between two managers can be delayed, made lossy and cut, and then has a mark',
+	{ tags: 'full' },
+	async () => {
+		const page = await raft();
+		const link = page.locator('.focus [data-link="mgr1 mgr2"]');
+		const menu = page.getByRole('menu', { name: t.link('mgr1', 'mgr2') });
+		await choose(page, 'mgr1', t.links, 'mgr2', t.delay(200));
+		for (const row of [t.loss(30), t.cut]) {
+			await link.locator('circle').first().click();
+			await menu.getByRole('menuitem', { name: row }).click();
+			await menu.waitFor({ state: 'detached' });
+		}
+		expect(await faults(page)).toEqual(['delay mgr1-mgr2 200ms', 'drop mgr1-mgr2 30%', 'cut mgr1-mgr2']);
+		await expect.poll(() => link.getAttribute('class')).toContain('cut');
+		await site.picture(page, 'breaking-link');
 		await link.locator('circle').first().click();
-		await menu.getByRole('menuitem', { name: row }).click();
-		await menu.waitFor({ state: 'detached' });
+		// The item that repairs the fault is listed first.
+		expect(await menu.getByRole('menuitem').first().textContent()).toContain(t.healLink);
+		await page.keyboard.press('Enter');
+		await expect.poll(() => link.count()).toBe(0);
+		await expect.poll(() => broken(page).count()).toBe(0);
 	}
-	expect(await faults(page)).toEqual(['delay mgr1-mgr2 200ms', 'drop mgr1-mgr2 30%', 'cut mgr1-mgr2']);
-	await expect.poll(() => link.getAttribute('class')).toContain('cut');
-	await site.picture(page, 'breaking-link');
-	await link.locator('circle').first().click();
-	// The item that repairs the fault is listed first.
-	expect(await menu.getByRole('menuitem').first().textContent()).toContain(t.healLink);
-	await page.keyboard.press('Enter');
-	await expect.poll(() => link.count()).toBe(0);
-	await expect.poll(() => broken(page).count()).toBe(0);
-});
+);
 
 it("a machine's menu breaks disks, clocks, ports and registries, and the fault list repairs them", async () => {
 	const page = await raft();

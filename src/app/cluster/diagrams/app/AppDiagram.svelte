@@ -1,5 +1,5 @@
 <!--
-	@component Draws the App diagram as a map, or as a list if it's a thumbnail. Shows a hint if nothing has been
+	@component Draws the App diagram as a map, or as a list in Compare's strip. Shows a hint if nothing has been
 	deployed yet.
 -->
 <script lang="ts">

@@ -15,7 +15,7 @@ export interface ScheduleLayout {
 	/** The y coordinate of the columns' bottom edge. */
 	bottom: number;
 	/**
-	 * The box for the requested container, with its name and image wrapped into lines. Undefined in thumbnails and on
+	 * The box for the requested container, with its name and image wrapped into lines. Undefined in strips and on
 	 * phones.
 	 */
 	request: (Box & { name: string[]; image: string[] }) | undefined;

@@ -15,7 +15,7 @@
 		height: number;
 		/** The factor by which the drawing is enlarged. `width` and `height` are its size before that. */
 		zoom?: number;
-		/** True if the diagram is a thumbnail, which can't be focused with the keyboard. */
+		/** True if the diagram is a strip in Compare, which can't be focused with the keyboard. */
 		peek: boolean;
 		onmenu?: DrawingProps<unknown>['onmenu'];
 		/** Colours of the service that is drawn. */

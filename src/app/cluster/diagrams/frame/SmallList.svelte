@@ -1,5 +1,5 @@
 <!--
-	@component A diagram thumbnail in the form of a list. It shows as many items as fit, followed by a count of the
+	@component A diagram as a list, for a strip in Compare. It shows as many items as fit, followed by a count of the
 	remaining items.
 -->
 <script lang="ts" generics="Item">

@@ -67,7 +67,7 @@
 	let arrows = $derived(arrowsOf(view.messages, scale, xOf));
 	let ticks = $derived(peek ? [] : ticksOf(scale));
 	let bar = $derived(scaleBar(ZOOMS[zoom]!));
-	/** The scroll offset. A thumbnail always shows the latest messages. */
+	/** The scroll offset. A strip always shows the latest messages. */
 	let top = $derived((peek ? undefined : scrolledTo) ?? scale.height - height);
 	let from = $derived(top - OVERSCAN);
 	let to = $derived(from + height + 2 * OVERSCAN);
