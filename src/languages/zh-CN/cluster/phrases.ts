@@ -12,7 +12,6 @@ export const list = (names: readonly string[]): string =>
 /** Joins names for use before a Chinese word. Adds a trailing space if the result ends in a Latin name. */
 export const listSome = (names: readonly string[]): string =>
 	names.length <= MAX_NAMES ? `${list(names)} ` : `${names.slice(0, 4).join('、')} 等 ${names.length} 台机器`;
-export const seconds = (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)} 秒`;
 export const batch = (n: number, doing: string): string =>
 	n === 0 ? `所有任务同时${doing}` : `每次${doing} ${n} 个任务`;
 
