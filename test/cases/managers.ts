@@ -44,6 +44,15 @@ export const MANAGER_CASES: readonly Case[] = [
 	simulated('quiet', 'only heartbeats', [3, 2], 5.5),
 	simulated('one-manager', 'a change counts at once', [1, 2], WEB, 12),
 	simulated('passed-on', 'a follower passes a change to the leader', [4, 2], WEB.replace('mgr1', 'mgr3'), 12),
+	simulated(
+		'updated-through-follower',
+		'a follower looks a service up, and passes its change on',
+		[3, 1],
+		WEB,
+		12,
+		'mgr2$ docker service scale -d web=5',
+		3
+	),
 	simulated('asked-follower', 'a follower passes a question to the leader', [3, 1], 'mgr2$ docker node ls', 3),
 	simulated('promoted', 'a worker joins the managers', [2, 2], 'mgr1$ docker node promote wrk1', 8),
 	simulated('timers-running', 'the leader has just lost power', [3, 3], WEB, 12, 'fault power off mgr1', 6),
@@ -57,6 +66,15 @@ export const MANAGER_CASES: readonly Case[] = [
 		12,
 		'fault partition mgr1 mgr2 wrk1 | mgr3 mgr4 wrk2',
 		70
+	),
+	simulated(
+		'just-repaired',
+		'two managers have yet to reconnect',
+		[5, 1],
+		'fault partition mgr1 mgr2',
+		60,
+		'fault heal',
+		17
 	),
 	simulated(
 		'leader-cut-off',

@@ -42,6 +42,8 @@ export interface Script {
 /** A manager has written to its disk and answered within this many virtual ms. */
 const ANSWER_MS = 10;
 
+const LOST: Part = { arrivesAt: -Infinity };
+
 const isPending = ({ arrivesAt, answer }: Part, { at }: Exchange, now: number): boolean =>
 	!answer && now < (arrivesAt ?? at) + ANSWER_MS;
 
@@ -58,8 +60,16 @@ function scriptOf(exchange: Exchange, view: RaftViewModel, now: number, texts: C
 	return script;
 }
 
-const peersOf = ({ managers }: RaftViewModel, { machine, parts }: Exchange): [string, Part][] =>
-	managers.flatMap(({ machine: peer }) => (peer === machine ? [] : [[peer, parts[peer] ?? {}]]));
+function peersOf({ managers }: RaftViewModel, { machine, parts }: Exchange): [string, Part][] {
+	const side = managers.find((one) => one.machine === machine)?.side;
+	return managers
+		.filter((peer) => peer.machine !== machine)
+		.map((peer) => {
+			const part = parts[peer.machine] ?? {};
+			// A request that has to cross a split is lost, even if the trace hasn't dropped it yet.
+			return [peer.machine, peer.side === side || part.answer ? part : LOST];
+		});
+}
 
 function addElection(
 	script: Script,
@@ -174,7 +184,7 @@ export function scriptOfMoment(moment: Moment, view: RaftViewModel, texts: Clust
 	// The moment knows which requests will be lost, although they may not have been sent yet.
 	const parts = { ...exchange.parts };
 	for (const arrow of arrows) {
-		if (isLost(arrow)) parts[arrow.to] = { arrivesAt: -Infinity };
+		if (isLost(arrow)) parts[arrow.to] = LOST;
 		else if (arrow.kind === 'vote?') parts[arrow.to] = { arrivesAt: Infinity };
 	}
 	const script = { ...scriptOf({ ...exchange, parts }, view, at.t, texts), at: undefined };
@@ -184,6 +194,8 @@ export function scriptOfMoment(moment: Moment, view: RaftViewModel, texts: Clust
 			if (statement.followers.includes(line.machine)) line.wordings = texts.raft.exchange.follows(exchange.machine);
 	return script;
 }
+
+const withBrief = (text: string, brief = text): string[] => [text, text, brief];
 
 function ownScript({ statement, arrows = [], machines = [], tag, isRepair, at }: Moment, texts: ClusterTexts): Script {
 	const { moments, raft } = texts;
@@ -202,7 +214,7 @@ function ownScript({ statement, arrows = [], machines = [], tag, isRepair, at }:
 		// A missing heartbeat is what the timer says.
 		if (arrow.kind === 'no heartbeat') continue;
 		const text = arrow.kind === 'no answer' ? raft.exchange.anyone : moments.arrows[arrow.kind];
-		const wordings = isCommand ? raft.exchange.passed : [text, text, raft.exchange.brief[arrow.kind] ?? text];
+		const wordings = isCommand ? raft.exchange.passed : withBrief(text, raft.exchange.brief[arrow.kind]);
 		add({ ...from, wordings, look: 'plain' });
 		script.messages.push({ from, to, look: isLost(arrow) ? 'lost' : 'plain' });
 	}
@@ -210,7 +222,8 @@ function ownScript({ statement, arrows = [], machines = [], tag, isRepair, at }:
 		const isSender = arrows.some(({ from, kind }) => from === subject && kind !== 'no heartbeat');
 		const isBad = ['timer', 'no majority', 'stepped down', 'lost', 'was leader'].includes(tag);
 		const column = isSender ? 3 : arrows.some(({ to, kind }) => to === subject && kind !== 'no heartbeat') ? 2 : 0;
-		const wordings = tag === 'timer' ? raft.exchange.timeout() : [moments.tags[tag]];
+		const wordings =
+			tag === 'timer' ? raft.exchange.timeout() : withBrief(moments.tags[tag], raft.exchange.briefTags[tag]);
 		for (const machine of tag === 'new manager' ? machines : [subject])
 			add({ machine, column, wordings, look: isBad ? 'no' : 'plain' });
 	}

@@ -5,9 +5,9 @@ import type { SeenEvent } from '../../../core/view/cluster.ts';
 export const FILTER_SPEED = 10;
 
 /**
- * Thins out routine events at high speed. Each batch keeps only the last Raft timer per manager, the last request per
- * route, and the first and last simulated visit per second. If a message's send event was kept, so is its receive
- * event, so that its animation ends.
+ * Thins out routine events at high speed. Each batch keeps only each manager's last Raft timer and those before a change
+ * of role, the last request per route, and the first and last simulated visit per second. If a message's send event was
+ * kept, so is its receive event, so that its animation ends.
  */
 export class EventFilter {
 	/** The IDs of messages that the page has seen sent, but not yet received or dropped. */
@@ -24,15 +24,18 @@ export class EventFilter {
 
 	thin(events: readonly SeenEvent[]): SeenEvent[] {
 		const last = new Map<string, SeenEvent>();
+		const timers = new Map<string, SeenEvent>();
+		const beforeElections: SeenEvent[] = [];
 		for (const event of events) {
-			if (event.type === 'raft.timer') last.set(event.where, event);
+			if (event.type === 'raft.timer') timers.set(event.where, event);
+			else if (event.type === 'raft.role') beforeElections.push(...timers.values());
 			else if (event.type === 'visit') {
 				const second = `${event.site} ${Math.floor(event.t / 1000)}`;
 				if (!last.has(`first ${second}`)) last.set(`first ${second}`, event);
 				last.set(`last ${second}`, event);
 			} else if (event.type === 'journey') last.set(event.way, event);
 		}
-		const latest = new Set([...last.values(), ...this.aroundFailures(events)]);
+		const latest = new Set([...last.values(), ...timers.values(), ...beforeElections, ...this.aroundFailures(events)]);
 		return events.filter((event) => {
 			if (event.type === 'life') return true;
 			const isSent = event.type === 'net.recv' ? this.inFlight.has(event.id) : latest.has(event) || !isNoise(event);

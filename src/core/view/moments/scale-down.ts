@@ -54,7 +54,12 @@ export function scaleDownStory(found: Consequences, view: ClusterView, news: See
 			statement: { is: 'dismissed', nodes, count: told.length },
 			machines: nodes,
 			tasks: told.map(({ task }) => task.id),
-			arrows: nodes.map((to) => ({ kind: 'stop', from: change.where, to }))
+			arrows: nodes.map((to) => ({
+				kind: 'stop',
+				from: change.where,
+				to,
+				tasks: told.flatMap(({ node, task }) => (node === to ? taskName(task, service) : []))
+			}))
 		});
 	const isDone = ends.length === ids.length;
 	const result: Statement = { is: 'scaled down', service, count: ids.length, replicas, isDone };

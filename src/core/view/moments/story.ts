@@ -79,6 +79,8 @@ export interface Arrow {
 	kind: ArrowKind;
 	from: string;
 	to: string;
+	/** The names of the tasks to stop, which may have left the picture. */
+	tasks?: string[];
 }
 
 /** Returns true for a message that didn't arrive. */

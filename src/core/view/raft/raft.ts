@@ -62,10 +62,7 @@ export interface RaftManager {
 	votedFor: string;
 	/** The election timer, or undefined if the manager is the leader or is stopped. */
 	timer: { from: number; ms: number } | undefined;
-	/**
-	 * True if the manager is running, is on the main side of any partition, and the leader doesn't consider it
-	 * unreachable.
-	 */
+	/** True if the manager is running, is on the main side of any partition, and is in touch with that side's leader. */
 	reachable: boolean;
 	/** Index into `partition.sides`, or 0 if there's no partition. */
 	side: number;
@@ -171,6 +168,11 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 	// The main side of a partition is the one with the quorum, or else the one with the most managers.
 	const weightOf = ({ isMajority, managers }: Side): number => (isMajority ? Infinity : managers.length);
 	const main = partition.reduce((best, side, i) => (weightOf(side) > weightOf(partition[best]!) ? i : best), 0);
+	// Reconnecting takes a while after a partition heals. Until then, the leader lists a peer as inactive, or hasn't seen its term.
+	const isApart = (name: string): boolean =>
+		leader !== undefined &&
+		sideOf(leader.machine) === main &&
+		(leader.inactivePeers.has(name) || (view.seenBy === '' && (view.rafts.get(name)?.term ?? 0) > leader.term));
 	const managers = names.map((name): RaftManager => {
 		const raft = view.rafts.get(name);
 		const side = sideOf(name);
@@ -194,8 +196,7 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 				raft && raft.timerMs > 0 && (role === 'follower' || role === 'candidate')
 					? { from: raft.timerFrom, ms: raft.timerMs }
 					: undefined,
-			// Also check the leader's peer list, because it takes a while to reconnect after a partition heals.
-			reachable: runs(name) && role !== 'unknown' && side === main && !leader?.inactivePeers.has(name),
+			reachable: runs(name) && role !== 'unknown' && side === main && !isApart(name),
 			side,
 			isMinority: partition.length > 0 && !partition[side]?.isMajority,
 			lastIndex: lastIndexOf(raft),

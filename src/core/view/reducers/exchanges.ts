@@ -154,8 +154,11 @@ function noteSend(exchanges: Exchanges, event: Extract<SeenEvent, { type: 'net.s
 	const own = latest.get(from);
 	if (own && kind === kindOf(own)) partOf(own, to).arrivesAt ??= t + event.latencyMs;
 	if (kind !== 'C') return;
-	if (event.cause === request?.seq) request.seq = seq;
-	if (!READ.test(event.what)) return;
+	if (!READ.test(event.what)) {
+		// An update looks the service up first, so only a message that isn't a read carries the change.
+		if (event.cause === request?.seq) request.seq = seq;
+		return;
+	}
 	const [before, line] = [latest.get(to), lineOf(event, view)];
 	// A manager that was alone had no exchange with anybody.
 	const isRecent =

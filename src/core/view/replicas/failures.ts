@@ -42,8 +42,7 @@ export function currentFailures(
 			);
 		if (later.some(({ state, stateAt }) => state !== 'failed' && state !== 'rejected' && stateAt < task.stateAt))
 			return false;
-		return (
-			later.length === 0 || (isRecent && task.stateAt >= step.at && later.every(({ nodeId }) => nodeId !== task.nodeId))
-		);
+		if (task.stateAt < step.at && later.some((other) => !failed.has(other))) return false;
+		return later.length === 0 || (isRecent && later.every(({ nodeId }) => nodeId !== task.nodeId));
 	});
 }

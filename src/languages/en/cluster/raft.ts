@@ -1,4 +1,4 @@
-import type { ArrowKind } from '../../../core/view/moments/story.ts';
+import type { ArrowKind, TagKind } from '../../../core/view/moments/story.ts';
 import type { Answer } from '../../../core/view/reducers/exchanges.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ManagerSummary, Quorum, RaftManager, RaftViewModel } from '../../../core/view/raft/raft.ts';
@@ -73,16 +73,20 @@ export const raft = {
 		const troubles = [delayMs > 0 && `takes ${delayMs}${THIN_SPACE}ms`, loss > 0 && `loses ${percent(loss)}`];
 		return `The link ${a}–${b} ${isCut ? 'is cut' : troubles.filter(Boolean).join(' and ')}.`;
 	},
+	reconnecting: (managers: readonly string[]): string =>
+		`${list(managers)} ${managers.length === 1 ? "hasn't" : "haven't"} reconnected to the leader yet.`,
 	tasks: 'Tasks',
 	/** The panel's texts. A list has one wording for a wide panel, and one for a narrow one. */
 	panel: {
-		needs: ({ needed, of }: Quorum): string => `Quorum: ${needed} of ${of}`,
+		needs: ({ needed, of }: Quorum): string => `Quorum: needs ${needed} of ${of}`,
 		meaning: ({ needed, of }: Quorum): string =>
-			of === 1 ? 'Every change needs the only manager.' : `A leader and every change need ${needed} managers.`,
+			of === 1
+				? 'Every change needs the only manager.'
+				: `It takes ${needed} managers to elect a leader or to make a change.`,
 		state({ reachable, needed, hasLeader, of }: Quorum): string[] {
 			if (reachable < needed) return [`${reachable} reachable: too few, so no changes`, `Has ${reachable}: no changes`];
 			if (!hasLeader) return [`${reachable} running, but no leader yet`, 'No leader yet'];
-			return [of === 1 ? "It's running" : `${reachable} reachable: enough`, `Has ${reachable}: enough`];
+			return [of === 1 ? 'That manager is running' : `${reachable} reachable: enough`, `Has ${reachable}: enough`];
 		},
 		side({ running, managers, isMajority }: Side, index: number, sides: number, hasLeader: boolean): string[] {
 			const place = index === 0 ? 'Above' : index === sides - 1 ? 'Below' : 'Between';
@@ -112,7 +116,7 @@ export const raft = {
 	exchange: {
 		election: (term: number): string[] => [`Election for term ${term}`, 'Election'],
 		members: (machine: string, isJoin: boolean): string => `${machine} ${isJoin ? 'joins' : 'leaves'} the managers`,
-		several: ['The latest on each side', 'Latest'],
+		several: ['What last happened on each side', 'On each side'],
 		repaired: 'Network repaired',
 		ago: (ms: number): string =>
 			ms < 2000
@@ -163,9 +167,9 @@ export const raft = {
 		onItsWay: ['On its way', 'On its way', '…'],
 		has: ['Has it too', 'Has it', 'Has it'],
 		counts: (have: number, of: number): string[] => [
-			of > 1 ? `${have} of ${of} have it: it counts` : 'It counts',
-			`${have} of ${of}: it counts`,
-			'Counts'
+			of > 1 ? `${have} of ${of} have it: it counts` : 'It takes effect at once',
+			of > 1 ? `${have} of ${of}: it counts` : 'Takes effect',
+			'Done'
 		],
 		soFar: (have: number, of: number): string[] => [
 			`${have} of ${of} so far: not yet`,
@@ -177,7 +181,7 @@ export const raft = {
 			`${have} of ${of}: too few`,
 			'Too few'
 		],
-		/** Short forms of the messages in a story. */
+		/** Short forms of the messages and tags in a story. */
 		brief: {
 			'no answer': 'Anyone?',
 			term: 'New term',
@@ -186,6 +190,9 @@ export const raft = {
 			heartbeat: 'I lead',
 			'vote?': 'Vote?'
 		} as Partial<Record<ArrowKind, string>>,
+		briefTags: { 'stepped down': 'Resigns', 'no majority': 'Too few', 'new manager': 'Joined' } as Partial<
+			Record<TagKind, string>
+		>,
 		anyone: 'Are you there?'
 	},
 	logRule: 'The thick line marks the last committed entry.',

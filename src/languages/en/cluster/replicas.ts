@@ -23,6 +23,7 @@ export const replicas = {
 	free: (reservations: Reservations): string => `${freeText(reservations)} free`,
 	verdict,
 	chosen,
+	refusedFor: (task: string, reason: string): string => `not for ${task}: ${reason}`,
 	/** Labels the tasks on a machine that something has just happened to. */
 	tagged: (tasks: readonly string[], tag: string): string => `${listSome(tasks)}: ${tag.toLowerCase()}`,
 	/** The countdowns of a silent node and of an update's delay, longest first. */
@@ -84,8 +85,11 @@ export const replicas = {
 		}
 		return parts.join(', ');
 	},
-	/** Returns the state of an update without its settings. */
-	updateState: (update: UpdateProgress): string => replicas.updating({ ...update, image: '', config: undefined }),
+	/** Returns the state of an update without its settings, with and without the version that it leads to. */
+	updateStates: (update: UpdateProgress, version: string): string[] =>
+		[version, ''].map((image) => replicas.updating({ ...update, image, config: undefined })),
+	/** Tells a node to stop tasks that it no longer shows. */
+	stop: (tasks: readonly string[]): string => `Told to stop ${listSome(tasks)}`,
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`${update.updated} of ${wanted} updated${update.underWay > 0 ? `, ${update.underWay} in progress` : ''}`,
 	earlier: (n: number): string => count(n, 'older task'),

@@ -60,8 +60,8 @@ export function chosen(task: string, { kind }: SchedulerChoice): string[] {
 		global: 'one task on every node',
 		random: 'a tie, drawn at random',
 		turn: 'next in turn',
-		fewest: 'it had the fewest',
-		'fewest in all': 'it had the fewest in all'
+		fewest: 'it had the fewest replicas',
+		'fewest in all': 'it had the fewest tasks'
 	}[kind];
 	return [`chosen for ${task}: ${why}`, `chosen for ${task}`, 'chosen'];
 }

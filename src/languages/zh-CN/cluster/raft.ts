@@ -56,8 +56,9 @@ export const raft: ClusterTexts['raft'] = {
 		return `${a}–${b} 的链路${isCut ? '已断开' : troubles.filter(Boolean).join('，')}。`;
 	},
 	tasks: '任务',
+	reconnecting: (managers) => `${list(managers)} 还没有重新连上领导者。`,
 	panel: {
-		needs: ({ needed, of }) => `法定人数：${needed}/${of}`,
+		needs: ({ needed, of }) => `法定人数：需要 ${needed}/${of}`,
 		meaning: ({ needed, of }) =>
 			of === 1 ? '每项变更都要靠唯一的管理节点。' : `选举和变更都需要 ${needed} 个管理节点同意。`,
 		state({ reachable, needed, hasLeader, of }) {
@@ -121,6 +122,7 @@ export const raft: ClusterTexts['raft'] = {
 		soFar: (have, of) => [`目前 ${have}/${of} 已记下，尚未生效`, `目前 ${have}/${of}`, `${have}/${of}`],
 		short: (have, of) => [`只有 ${have}/${of} 记下，未生效`, `${have}/${of}，未生效`, '未生效'],
 		brief: { 'no answer': '在吗？', term: '新任期', log: '日志', entry: '记下', heartbeat: '心跳', 'vote?': '拉票' },
+		briefTags: { 'stepped down': '卸任', 'no majority': '不够', 'new manager': '已加入' },
 		anyone: '你们还在吗？'
 	},
 	logRule: '粗线标出最后一个已提交的条目。',

@@ -20,6 +20,7 @@ export const replicas: ClusterTexts['replicas'] = {
 	free: (reservations) => `剩余 ${freeText(reservations)}`,
 	verdict,
 	chosen,
+	refusedFor: (task, reason) => `${task} 不能放在这里：${reason}`,
 	tagged: (tasks, tag) => `${listSome(tasks).trimEnd()}：${tag}`,
 	downIn: (ms) => [`没有心跳，${lasting(ms)}后标记为 Down`, `${lasting(ms)}后 Down`],
 	nextIn: (ms) => [`${lasting(ms)}后轮到下一批`, `${lasting(ms)}后继续`, lasting(ms)],
@@ -69,7 +70,9 @@ export const replicas: ClusterTexts['replicas'] = {
 		}
 		return parts.join('，');
 	},
-	updateState: (update: UpdateProgress): string => replicas.updating({ ...update, image: '', config: undefined }),
+	updateStates: (update: UpdateProgress, version: string): string[] =>
+		[version, ''].map((image) => replicas.updating({ ...update, image, config: undefined })),
+	stop: (tasks) => `收到通知：停止 ${listSome(tasks).trimEnd()}`,
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`已更新 ${update.updated}/${wanted}${update.underWay > 0 ? `，${update.underWay} 个正在更新` : ''}`,
 	earlier: (n: number): string => `${n} 个旧任务`,

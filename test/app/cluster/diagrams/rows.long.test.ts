@@ -79,7 +79,17 @@ describe.each(LANGUAGES)('in %s', (language) => {
 it.each([
 	['quiet', []],
 	['timers-running', []],
-	['one-manager', ['mgr1: Your command', 'mgr1: Stores the change', 'mgr1: It counts']],
+	['one-manager', ['mgr1: Your command', 'mgr1: Stores the change', 'mgr1: It takes effect at once']],
+	[
+		'updated-through-follower',
+		[
+			'mgr2: Passes your command on',
+			'mgr1: Stores the change',
+			'mgr2: Has it too',
+			'mgr3: Has it too',
+			'mgr1: 3 of 3 have it: it counts'
+		]
+	],
 	['asked-follower', ['mgr2: Passes your command on', 'mgr1: Answers it']],
 	[
 		'promoted',
@@ -98,6 +108,14 @@ it.each([
 	expect(
 		scripts.flatMap((script) => script.lines.map(({ machine, wordings }) => `${machine}: ${wordings[0]}`))
 	).toEqual(lines);
+});
+
+it("doesn't count managers that have yet to reconnect after a split, and says so", () => {
+	const cluster = clusters.get('just-repaired')!;
+	const view = raftView(cluster, shapeOf);
+	expect(view.quorum).toMatchObject({ reachable: 3, of: 5 });
+	const { panel } = raftLayout(view, { ...SPACES[0]!, texts: CLUSTER_TEXTS.en, now: cluster.now });
+	expect(panel.labels.map(({ text }) => text).join(' ')).toContain("mgr1 and mgr2 haven't reconnected");
 });
 
 it('tells each side of a split on its own, and never lets a minority win', () => {

@@ -19,11 +19,19 @@ function swarm() {
 	};
 }
 
+/** A swarm whose frames are watched from the start, because the trace doesn't retain the managers' timers. */
+type Filmed = Story & { framesOf: ReturnType<typeof watchFrames> };
+
+function filmed(...shape: Parameters<typeof Story.swarm>): Filmed {
+	const story = Story.swarm(...shape);
+	return Object.assign(story, { framesOf: watchFrames(story.world) });
+}
+
 /** Returns the English sentences of the story on offer, after checking its stills. */
-function checkedSentences({ world }: Story): string[] {
+function checkedSentences({ world, framesOf }: Filmed): string[] {
 	const news = watchNews(world);
 	const told = news.read()!.story!;
-	expect(checkStills(told.moments, watchFrames(world)(told)).problems).toEqual([]);
+	expect(checkStills(told.moments, framesOf(told)).problems).toEqual([]);
 	return news.sentences(told);
 }
 const matching = (...patterns: RegExp[]): unknown[] => patterns.map((one) => expect.stringMatching(one) as unknown);
@@ -75,7 +83,7 @@ describe('an election', () => {
 	});
 
 	it.each([3, 5, 7])('fits its stills with %i managers', (managers) => {
-		expect(checkedSentences(Story.swarm(managers, 0).do('fault power off mgr1', 60)).at(-1)).toContain('became leader');
+		expect(checkedSentences(filmed(managers, 0).do('fault power off mgr1', 60)).at(-1)).toContain('became leader');
 	});
 });
 
@@ -83,7 +91,7 @@ describe('the quorum', () => {
 	const SPLIT = 'fault partition mgr1 mgr2 | mgr3 mgr4';
 
 	it('is lost when the leader steps down', () => {
-		expect(checkedSentences(Story.swarm(4, 0).do(SPLIT, 45)).filter((one) => !/timer|asked/.test(one))).toEqual(
+		expect(checkedSentences(filmed(4, 0).do(SPLIT, 45)).filter((one) => !/timer|asked/.test(one))).toEqual(
 			matching(
 				/^You split the network while mgr1 was the leader$/,
 				/^mgr1 got no answer from mgr3 and mgr4, which left it with 2 of the 3 managers/,
@@ -94,7 +102,7 @@ describe('the quorum', () => {
 	});
 
 	it('returns with a repair, and only then is a killed task replaced', () => {
-		const story = Story.swarm(4, 0).do('docker service create -d --name web nginx').do(SPLIT, 45);
+		const story = filmed(4, 0).do('docker service create -d --name web nginx').do(SPLIT, 45);
 		story.do('fault kill task web.1', 5).do('fault heal', 180);
 		expect(checkedSentences(story)).toEqual(
 			matching(
@@ -110,13 +118,13 @@ describe('the quorum', () => {
 	});
 
 	it("isn't lost by one manager, whose return is put down to the repair", () => {
-		const story = Story.swarm(4, 0).do('fault partition mgr4 | mgr1 mgr2 mgr3', 90).do('fault heal', 180);
+		const story = filmed(4, 0).do('fault partition mgr4 | mgr1 mgr2 mgr3', 90).do('fault heal', 180);
 		expect(story.lines('mgr4 is Ready').at(-1)).toBe('mgr4 is Ready because you repaired the network');
 		expect(checkedSentences(story)[1]).toMatch(/^mgr1 stepped down as leader because mgr4 had already reached term/);
 	});
 
 	it('returns with a manager that is turned back on', () => {
-		const story = Story.swarm(3, 0).do('fault power off mgr2', 0).do('fault power off mgr3', 60);
+		const story = filmed(3, 0).do('fault power off mgr2', 0).do('fault power off mgr3', 60);
 		expect(checkedSentences(story)).toContain(
 			'mgr1 stepped down as leader after losing contact with the majority of managers'
 		);
@@ -127,7 +135,7 @@ describe('the quorum', () => {
 });
 
 it('tells how a swarm is created, joined and given more managers', () => {
-	const story = Story.swarm(2, 1, false).do('docker swarm init');
+	const story = filmed(2, 1, false).do('docker swarm init');
 	expect(checkedSentences(story)).toEqual(matching(/^You ran/, /^mgr1 created a new swarm/, /^mgr1 is Ready/));
 	const address = `${story.world.view.machine('mgr1').address}:2377`;
 	expect(checkedSentences(story.do(`wrk1$ docker swarm join --token {{worker-token}} ${address}`))).toEqual(
@@ -247,7 +255,7 @@ describe('a request', () => {
 	});
 
 	it('that is refused only fails in its last still', () => {
-		const story = Story.swarm(1, 2).do('docker service create -d --name web --replicas 2 -p 8000:81 nginx');
+		const story = filmed(1, 2).do('docker service create -d --name web --replicas 2 -p 8000:81 nginx');
 		expect(checkedSentences(story.do('curl -s mgr1:8000', 1))).toEqual(matching(/ sent /, / picked /, /listening/));
 	});
 

@@ -80,6 +80,8 @@ export const LINE = 13;
 const BOX = { height: 20, gap: 3, inset: 5, afterBar: 8, cell: 10 };
 const GATE = { height: 30, bar: 5, gap: 10 };
 const MAX_ACROSS = 8;
+/** In a narrower diagram, a task's name matters more than a story's tag. */
+const TAGS_FROM = 400;
 
 const heightIn = (row: Box): number => Math.min(BOX.height, row.height - 2);
 const linesIn = (row: Box): number => Math.floor((row.height - 2 + BOX.gap) / (heightIn(row) + BOX.gap));
@@ -162,12 +164,14 @@ export function planColumns(
 	const fits = ({ width }: ColumnPlan): boolean => width <= room;
 	// A story's tag matters more than the tasks that the request didn't go to.
 	const hasTag = view.stages.some(({ stops }) => stops.some(({ tag }) => tag));
-	const complete = FORMS.filter(({ naming }) => naming === 'name' || naming === 'short')
-		.filter(({ hasCounts }) => hasCounts || !hasTag)
+	const tagging = FORMS.filter(({ hasCounts }) => hasCounts || !hasTag);
+	const complete = tagging
+		.filter(({ naming }) => naming === 'name' || naming === 'short')
 		.map((form) => planFor(form, MAX_ACROSS))
 		.find((plan) => plan.isComplete && fits(plan));
 	if (complete) return complete;
-	const form = FORMS.find((one) => fits(planFor(one, 1))) ?? FORMS.at(-1)!;
+	const form =
+		[...(frame.width >= TAGS_FROM ? tagging : []), ...FORMS].find((one) => fits(planFor(one, 1))) ?? FORMS.at(-1)!;
 	let across = MAX_ACROSS;
 	while (across > 1 && !fits(planFor(form, across))) across--;
 	return planFor(form, across);
@@ -203,7 +207,9 @@ export function placeColumn(
 			placed.stops.push({ stop, stage: index, kind, labels, tag, ...at, width: box, height });
 		}
 		const hidden = all.length - lines * across;
-		const isEmpty = all.length === 0 && stage.isService && row.node.mark.nodeId !== '';
+		// A task that the request can't get to, such as one behind a split, is drawn at the row's end.
+		const hasOther = row.node.tasks.some(({ service }) => service === stage.name);
+		const isEmpty = all.length === 0 && stage.isService && row.node.mark.nodeId !== '' && !hasOther;
 		const note = isEmpty
 			? labelAt(texts.noTask, x + 2, middle, NOTE, 'quiet')
 			: labelAt(`+${hidden}`, x + across * (box + BOX.gap), middle, NOTE, 'quiet');

@@ -70,8 +70,11 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 
 	let spare = free;
 	const last = flight && rowOf(frame, flight.path.at(-1)!.to?.machine ?? flight.path.at(-1)!.from.machine);
+	const first = flight && rowOf(frame, flight.path[0]!.from.machine);
 	const why = flight ? reasonOf(flight, texts) : '';
-	const hasReason = why !== '' && last !== undefined && widthIn(why, STRONG) + GAP.text <= spare;
+	// Beyond a split, which the request never crossed, the reason would seem to be about that row's task.
+	const isInside = !frame.splits.some(({ y }) => (y - (first?.y ?? y)) * (y - (last?.y ?? y)) < 0);
+	const hasReason = why !== '' && last !== undefined && isInside && widthIn(why, STRONG) + GAP.text <= spare;
 	if (hasReason) spare -= widthIn(why, STRONG) + GAP.text;
 	const drawn = new Set(
 		stages.flatMap(({ stops }) => stops.map(({ task, machine, name }) => task?.id ?? machine + name))

@@ -181,7 +181,10 @@ function remarkLabel({ machine, wordings, tone }: Remark, frame: Frame, { x, wid
 
 function notesOf(view: RaftViewModel, hasLog: boolean, { texts }: RaftOptions): string[] {
 	const { raft: t } = texts;
+	const isWhole = !view.partition && view.troubles.length === 0 && view.seenBy === '';
+	const apart = view.managers.filter(({ role, reachable }) => isWhole && role !== 'stopped' && !reachable);
 	return [
+		...(apart.length > 0 ? [t.reconnecting(apart.map(({ machine }) => machine))] : []),
 		...view.troubles.map(t.link),
 		...(view.loss > 0 ? [t.loss(view.loss)] : []),
 		...(view.hasAutolock ? [t.autolock] : []),

@@ -28,15 +28,19 @@ export interface Remark {
 export function verdictOf(
 	{ nodes, choice }: Placement,
 	nodeId: string,
-	service: string,
+	task: TaskMark | undefined,
 	view: ReplicasViewModel,
 	{ replicas: t }: ClusterTexts
 ): Remark | undefined {
 	const finding = nodes.find((one) => one.nodeId === nodeId);
 	if (!finding) return undefined;
-	const name = view.services.find((one) => one.name === service)?.shortName ?? service;
+	const name = view.services.find((one) => one.name === task?.service)?.shortName ?? task?.service ?? '';
 	const wordings = t.verdict(finding, choice, name);
-	if (finding.refusal) return { note: { wordings, tone: 'bad', sign: 'no' } };
+	if (finding.refusal) {
+		// With several services, a bare reason would seem to be about the tasks in its row.
+		const named = task && view.services.length > 1 ? [t.refusedFor(task.shortName, wordings[0]!)] : [];
+		return { note: { wordings: [...named, ...wordings], tone: 'bad', sign: 'no' } };
+	}
 	if (choice?.nodeId !== nodeId) return { note: { wordings, tone: 'quiet' } };
 	return { note: { wordings, tone: 'good', sign: 'yes' }, traffic: 'to machine' };
 }
@@ -83,15 +87,18 @@ export function newsOf(
 			const wordings = texts.replicas.chosen(task.shortName, choice);
 			return { note: { wordings, tone: 'good', sign: 'yes' }, traffic: 'to machine', task };
 		}
-		const tag = moment.tag ? texts.moments.tags[moment.tag] : remark?.note.wordings[0];
+		const tag = moment.tag ? texts.moments.tags[moment.tag] : remark?.note.wordings.at(-1);
 		if (task && tag) return { ...remark, ...tagged(tasks, tag, texts)! };
 		if (remark) return remark;
 	}
 	return undefined;
 }
 
-const arrowRemark = (arrow: Arrow, machine: string, { moments }: ClusterTexts): Remark => ({
-	note: { wordings: [moments.arrows[arrow.kind]], tone: isLost(arrow) ? 'bad' : 'ink' },
+const arrowRemark = (arrow: Arrow, machine: string, { moments, replicas }: ClusterTexts): Remark => ({
+	note: {
+		wordings: [...(arrow.tasks ? [replicas.stop(arrow.tasks)] : []), moments.arrows[arrow.kind]],
+		tone: isLost(arrow) ? 'bad' : 'ink'
+	},
 	traffic: isLost(arrow) ? 'lost' : arrow.to === machine ? 'to machine' : 'to managers'
 });
 

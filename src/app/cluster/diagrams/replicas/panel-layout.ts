@@ -227,7 +227,8 @@ function summary(
 	const px = detail.hasNotes ? 12 : 11;
 	const [nameFont, countFont] = [mono(px), sans(px, 600)];
 	const room = lines.width - SWATCH;
-	const counts = t.counts(band).slice(lines.width < LONG_COUNTS_FROM ? -1 : 0);
+	const spelledOut = detail.cells === 'below' && band.mode === 'replicated' ? [t.run(band)] : [];
+	const counts = [...spelledOut, ...t.counts(band)].slice(lines.width < LONG_COUNTS_FROM ? -1 : 0);
 	const count = counts.find((one) => widthIn(name, nameFont) + 4 + widthIn(one, countFont) <= room) ?? counts.at(-1)!;
 	const countWidth = widthIn(count, countFont);
 	const isNameLong = widthIn(name, nameFont) + 4 + countWidth > room;
@@ -270,7 +271,10 @@ function summary(
 		lines.y += 2;
 		const nextIn = timeLeft(band.update.nextAt, scene);
 		const countdown = nextIn > 0 && t.nextIn(nextIn).find((one) => widthIn(one, sans(11, 600)) <= room);
-		lines.add(countdown || t.updateState(band.update), sans(11, 600), isPaused ? 'bad' : 'ink', { indent: SWATCH });
+		const states = t.updateStates(band.update, band.slots[0]?.wantedVersion ?? '');
+		const state = states.find((one) => widthIn(one, sans(11, 600)) <= room) ?? states.at(-1)!;
+		const said = !countdown ? [state] : detail.cells === 'below' ? [state, countdown] : [countdown];
+		for (const text of said) lines.add(text, sans(11, 600), isPaused ? 'bad' : 'ink', { indent: SWATCH });
 		const versions = groupBy(
 			band.slots.filter(({ running, version }) => running && version !== ''),
 			({ version }) => version

@@ -120,7 +120,8 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 		const tasks = drawn.map((task) => taskScene(task, news?.task));
 		// A global service's task waits on its own node.
 		const placement = (!moment && !isAsked && node.tasks.find(isRefused)?.placement) || explained?.placement;
-		const verdict = placement && verdictOf(placement, mark.nodeId, explained?.service ?? '', view, texts);
+		const placed = placement === explained?.placement ? explained : undefined;
+		const verdict = placement && verdictOf(placement, mark.nodeId, placed, view, texts);
 		const remark = verdict ?? (moment && remarkOf(moment, node, leader, texts));
 		const isSubject = remark?.traffic !== undefined || machines.has(own ?? '');
 		const isInvolved =

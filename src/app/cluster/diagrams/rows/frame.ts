@@ -186,7 +186,7 @@ function tasksHeight(clusters: readonly ReplicasViewModel[], rowWidth: number): 
 }
 
 /** On the stage, rows are enlarged up to this factor, as long as the layout stays this wide and each row this high, in px. */
-const ZOOM = { most: 1.6, width: 860, row: 48 };
+const ZOOM = { most: 1.6, width: 960, row: 48 };
 
 /** Returns the factor by which the rows are enlarged on the stage. */
 export function zoomFor({ width, height }: Extent, rows: number): number {

@@ -16,7 +16,7 @@ export function maskedData<T>(data: T, mask: Mask): T {
 		if (holder['type'] === 'fault') return text;
 		if (field === 'healthcheck') return mask.command(text);
 		// A view has all the commands of its session, and draws none of them.
-		if (field === 'line') return 'type' in holder ? mask.command(text) : text;
+		if (field === 'line') return 'type' in holder || 'origin' in holder ? mask.command(text) : text;
 		const isUnknownHost = (field === 'name' && 'failure' in holder) || (field === 'to' && 'why' in holder);
 		const isQuoting = QUOTING.has(field) || isUnknownHost || (field === 'detail' && holder['what'] === 'rolled back');
 		return isQuoting ? mask.quoted(text) : text;
