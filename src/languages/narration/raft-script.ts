@@ -201,7 +201,14 @@ function ownScript({ statement, arrows = [], machines = [], tag, isRepair, at }:
 	const { moments, raft } = texts;
 	const event = 'event' in statement ? statement.event : undefined;
 	const titles = isRepair ? [raft.exchange.repaired] : event?.type === 'command' ? commandTitles(event.line) : [];
-	const script: Script = { key: `moment ${at.seq}`, seq: undefined, at: undefined, titles, lines: [], messages: [] };
+	const script: Script = {
+		key: `${statement.is} ${at.seq}`,
+		seq: undefined,
+		at: undefined,
+		titles,
+		lines: [],
+		messages: []
+	};
 	const add = (line: Line): void => {
 		if (!script.lines.some(({ machine, column }) => machine === line.machine && column === line.column))
 			script.lines.push(line);

@@ -98,6 +98,7 @@ function columnsFor(scripts: readonly Script[], { wording, px, causes }: Detail,
 		(column) => max(lines, (line) => (line.column === column ? widthIn(textOf(line), font) + 2 * pad : 0)) ?? 0
 	) as [number, number, number, number];
 	const hasAnswers = scripts.some(({ messages }) => messages.some(({ to }) => to.column === 2));
+	const isPassed = scripts.some(({ messages }) => messages.some(({ to }) => to.column === 1));
 	const xsFor = (spread: number): Record<Column, number> => {
 		const first = x + (cause > 0 ? cause + ROOM.arrow + spread : 0);
 		const second = first + ROOM.trunk + ROOM.arrow + spread;
@@ -107,7 +108,7 @@ function columnsFor(scripts: readonly Script[], { wording, px, causes }: Detail,
 	const endOf = (xs: Record<Column, number>): number =>
 		Math.max(
 			x + cause,
-			request && xs[1] + request,
+			request > 0 || isPassed ? xs[1] + request : 0,
 			hasAnswers ? xs[2] + Math.max(answer, 8) : 0,
 			result && xs[3] + result
 		);
