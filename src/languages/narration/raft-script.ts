@@ -66,8 +66,9 @@ function peersOf({ managers }: RaftViewModel, { machine, parts }: Exchange): [st
 		.filter((peer) => peer.machine !== machine)
 		.map((peer) => {
 			const part = parts[peer.machine] ?? {};
-			// A request that has to cross a split is lost, even if the trace hasn't dropped it yet.
-			return [peer.machine, peer.side === side || part.answer ? part : LOST];
+			// A request to a stopped manager or across a split is lost, even if the trace hasn't dropped it yet.
+			const canArrive = peer.side === side && peer.role !== 'stopped';
+			return [peer.machine, canArrive || part.answer ? part : LOST];
 		});
 }
 

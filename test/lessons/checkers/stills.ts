@@ -95,6 +95,10 @@ function checkRaft(still: StillOf<RaftViewModel>, space: Extent, texts: ClusterT
 						);
 		if (!isDrawn) problems.push(`${kind} from ${from} to ${to} is missing`);
 	}
+	for (const { message } of ways) {
+		const isStopped = view.managers.some(({ machine, role }) => machine === message.to.machine && role === 'stopped');
+		if (isStopped && message.look !== 'lost') problems.push(`${message.to.machine} gets a message while it's stopped`);
+	}
 	// Only a split moves rows, and only up or down.
 	const rows = frame.rows.map(({ x, width, height }) => [x, width, height].join());
 	return { problems, places: [layout.width, frame.height, ...new Set(rows)] };

@@ -84,6 +84,7 @@
 					head={frame.head}
 					subtitles={subtitlesOf(row.node, texts)}
 					label={labelOf(row)}
+					role="img"
 					emphasis={layout.dimmed.includes(machine) ? 'dim' : 'usual'}
 					{moves}
 					reduced={space.motion.reduced}
