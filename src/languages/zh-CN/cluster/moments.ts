@@ -7,15 +7,6 @@ import { lasting, list, listSome } from './phrases.ts';
 const someTasks = (names: readonly string[]): string =>
 	names.length <= 4 ? `${list(names)} ` : `${names.slice(0, 3).join('、')} 等 ${names.length} 个任务`;
 
-function desiredState({ service: { name, mode, replicas }, what, detail }: EventOf<'service.change'>): string {
-	if (what === 'rolled back') return `${name} 恢复之前的设置`;
-	if (what === 'updated') {
-		const { image } = serviceDetail(detail);
-		return image ? `${name} 使用 ${image}` : `${name} 的新设置`;
-	}
-	return mode.startsWith('global') ? `每个节点都运行 ${name}` : `${name} 有 ${replicas} 个副本`;
-}
-
 /** Returns what a change sets, in brackets, or '' if there's nothing short to say. */
 function newSettings({ service: { mode, replicas }, what, detail }: EventOf<'service.change'>): string {
 	if (what === 'rolled back') return '（恢复成上一版）';
