@@ -5,7 +5,8 @@ import { provideChineseFont } from './install/chinese-font.ts';
 import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
 import { filmFigure } from './moving-picture.ts';
-import { launchChromium, serveStatic } from './static-site.ts';
+import { launchBrowser } from './install/browser.ts';
+import { serveStatic } from './static-site.ts';
 import { saveStoryGif } from './story-gif.ts';
 
 const OPTIONS: readonly OptionRow[] = [
@@ -24,7 +25,8 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 	if (!['both', 'story', 'figure'].includes(only)) throw new UsageError(`--only takes story or figure, not ${only}`);
 	mkdirSync(out, { recursive: true });
 	provideChineseFont();
-	const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
+	// A full Chromium's screencast loses the height of its toolbar, and the headless shell has none.
+	const [site, browser] = await Promise.all([serveStatic(dist), launchBrowser('any')]);
 	try {
 		if (only !== 'story') {
 			const path = join(out, 'figure.webp');

@@ -27,7 +27,11 @@ export const replicas = {
 	/** Labels the tasks on a machine that something has just happened to. */
 	tagged: (tasks: readonly string[], tag: string): string => `${listSome(tasks)}: ${tag.toLowerCase()}`,
 	/** The countdowns of a silent node and of an update's delay, longest first. */
-	downIn: (ms: number): string[] => [`no heartbeat: Down in ${lasting(ms)}`, `Down in ${lasting(ms)}`],
+	downIn: (ms: number): string[] => [
+		`no heartbeat: the leader marks it Down in ${lasting(ms)}`,
+		`no heartbeat: Down in ${lasting(ms)}`,
+		`Down in ${lasting(ms)}`
+	],
 	nextIn: (ms: number): string[] => [`next batch in ${lasting(ms)}`, `next in ${lasting(ms)}`, lasting(ms)],
 	/** Describes a swarm whose last manager has left. */
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {

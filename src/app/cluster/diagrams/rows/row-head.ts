@@ -60,13 +60,14 @@ export function headFor(
 export const nameLines = (name: string, head: RowHead): string[] => linesIn(name, head.width - head.x, mono(head.px));
 
 /** Returns the words for below a machine's name, best first: what has happened to it, or else its role. */
-export function subtitlesOf({ mark, link }: NodeRow, { machine: t }: ClusterTexts): Subtitle[] {
+export function subtitlesOf({ mark, link, side }: NodeRow, { machine: t }: ClusterTexts): Subtitle[] {
 	const plain = (text: string): Subtitle => ({ text, isFault: false });
 	const roles = mark.state === 'none' ? [] : mark.leader ? t.leader.map(plain) : [plain(t.kind[mark.shape])];
 	// A machine's mark no longer says why it's out of reach once it's Down, but its link does.
 	const hasLeft = link === 'none' && mark.state === 'down' && !mark.isFormer && !mark.instead;
 	const away = link === 'network' ? 'cut' : hasLeft ? 'left' : mark.isFormer ? '' : mark.away;
-	const fault = t.condition[mark.condition] || t.away[away];
+	// In a split, "cut off" would seem to name the losing side, although it's the leader that may be stranded.
+	const fault = t.condition[mark.condition] || (away === 'cut' && side >= 0 ? '' : t.away[away]);
 	if (fault) return [{ text: fault, isFault: true }, ...roles];
 	if (mark.instead) return [plain(mark.instead === 'joining' ? t.joining : t.away.other), ...roles];
 	if (mark.state === 'none') return [plain(t.notInSwarm)];
