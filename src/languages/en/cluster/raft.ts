@@ -138,7 +138,7 @@ export const raft = {
 			yes: ['Yes'],
 			voted: ['No, I have voted', 'No, voted', 'No'],
 			'newer log': ['No, my log is newer', 'No, old log', 'No'],
-			'has leader': ['No, I just heard a leader', 'No, I have a leader', 'Has a leader', 'No'],
+			'has leader': ['No, I just heard a leader', 'Has a leader', 'No'],
 			'later term': ['No, your term is over', 'No, old term', 'No'],
 			no: ['No']
 		} satisfies Record<Answer, string[]> as Record<Answer, string[]>,
