@@ -49,7 +49,8 @@ test.each(essays)('without scripts, a phone shows each figure with its text vers
 	expect(await page.locator('[data-still=wide]:visible').count()).toBe(0);
 	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 	expect(await page.locator('[data-still=text]').allTextContents()).not.toContain('');
-	expect(await page.locator('#figure-partition .manager .role:visible').count()).toBe(5);
+	// A manager's row has its name, and below that its role.
+	expect(await page.locator('#figure-partition [data-role] text:nth-of-type(2):visible').count()).toBe(5);
 
 	const quorum = figuresOf(essay).find(({ id }) => id === 'quorum')!;
 	const { result } = outcomeOf(quorum, playFigure(quorum).facts());

@@ -85,7 +85,3 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 }
 
 const reasonOf = (failure: Tick['failure']): string => JSON.stringify(failure?.failure ?? '');
-
-/** Returns true if a strip still shows failures from an earlier lesson step, which its counts leave out. */
-export const hasEarlierFailures = (ticks: VisitorsStrip['ticks']): boolean =>
-	ticks.some(({ failed, isBeforeStep }) => isBeforeStep && failed > 0);

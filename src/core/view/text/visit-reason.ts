@@ -50,3 +50,7 @@ export function visitReason(failure: VisitFailure): string {
 			return `${siteName(failure.who)} didn't send a page`;
 	}
 }
+
+/** Returns true if a strip still shows failures from an earlier lesson step, which its counts leave out. */
+export const hasEarlierFailures = (ticks: readonly { failed: number; isBeforeStep: boolean }[]): boolean =>
+	ticks.some(({ failed, isBeforeStep }) => isBeforeStep && failed > 0);

@@ -1,6 +1,6 @@
-import { siteName, visitReason } from '../../../core/view/text/visit-reason.ts';
+import { hasEarlierFailures, siteName, visitReason } from '../../../core/view/text/visit-reason.ts';
 import type { VisitCounts } from '../../../core/view/reducers/visitors.ts';
-import { hasEarlierFailures, type TickRange, type VisitorsStrip } from '../../../core/view/requests/visitors.ts';
+import type { TickRange, VisitorsStrip } from '../../../core/view/requests/visitors.ts';
 import { clock } from '../../../core/view/text/common.ts';
 import { count, lasting } from './phrases.ts';
 

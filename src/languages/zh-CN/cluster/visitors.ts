@@ -1,4 +1,5 @@
-import { hasEarlierFailures, type TickRange, type VisitorsStrip } from '../../../core/view/requests/visitors.ts';
+import type { TickRange, VisitorsStrip } from '../../../core/view/requests/visitors.ts';
+import { hasEarlierFailures } from '../../../core/view/text/visit-reason.ts';
 import { clock } from '../../../core/view/text/common.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { lasting } from './phrases.ts';
