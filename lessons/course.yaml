@@ -14,6 +14,7 @@ core:
   - deep-dive-managers
   - deep-dive-services
   - access-mesh
+browser: keep-alive
 stages:
   production:
     title:

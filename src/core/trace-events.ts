@@ -496,6 +496,8 @@ export type LifecycleDetail =
 	| { what: 'update over'; where: string; serviceId: string }
 	/** The leader expects a node's next heartbeat in `dueMs`, and marks the node Down after `ms`. */
 	| { what: 'heartbeat'; where: string; nodeId: string; dueMs: number; ms: number }
+	/** A published port will give its next connection to the task `next`, or to none if that's ''. */
+	| { what: 'turn'; where: string; port: number; next: string }
 	/** An engine has stopped routing requests to the tasks on another machine. */
 	| { what: 'peer dropped'; where: string; machine: string };
 
@@ -837,6 +839,8 @@ export type TraceEvent =
 			port: number;
 			/** True if the request comes from a command or the browser, and is also reported as a `journey` event. */
 			isFollowed?: NotInJson<true>;
+			/** True if the request uses the connection of an earlier one. */
+			isKept?: NotInJson<true>;
 	  }
 	/** A machine accepted the request on a published port. `rule` is the port's publishing mode. */
 	| {

@@ -40,10 +40,10 @@ for (const file of guidedLessons().files) {
 	}
 }
 
-function describe({ diagram, picture, caption, result, command, skipped, hold, answer }: Shot): string {
+function describe({ diagram, picture, caption, result, command, skipped, hold, answers }: Shot): string {
 	const head = `[${diagram}${'story' in picture ? ', moment' : ''}]${skipped ? ` (${skipped})` : ''}`;
 	if (hold) return `${head} ? ${caption}`;
-	if (command?.isTyped === undefined) return `${head} ${answer ? `Answer: ${answer}. ` : ''}${caption}`;
+	if (command?.isTyped === undefined) return `${head} ${answers ? `Answer: ${answers.join(' / ')}. ` : ''}${caption}`;
 	const lines = command.output.at(-1)?.lines ?? [];
 	return [`${head} ${command.machine ?? ''}$ ${command.text}`, ...lines, ...(result ? [`=> ${result}`] : [])]
 		.map((line) => line.slice(0, 130))

@@ -55,7 +55,9 @@ it('elects a new leader once the first has lost power, and recovers again', () =
 	for (const scene of scenesOf(en.captions.leaderOff('mgr1')))
 		expect([powered(scene), leader(scene)]).toEqual([['mgr2', 'mgr3'], undefined]);
 	const [end] = scenesOf(en.captions.end);
-	expect(scenesOf(en.captions.election(leader(end)!)).map(leader)).toEqual([undefined, leader(end)]);
+	// Nobody leads while the request for votes is on the screen.
+	expect(scenesOf(en.captions.vote(leader(end)!)).map(leader)).toEqual([undefined, undefined]);
+	expect(scenesOf(en.captions.election(leader(end)!)).map(leader)).toEqual([leader(end), leader(end)]);
 	expect(copies(end)).toBe(8);
 	// Nobody repairs anything: the only commands create the service and send the request.
 	expect(end.cluster.commands.map(({ line }) => line.split(' ')[0])).toEqual(['docker', 'curl']);

@@ -83,6 +83,7 @@ export class EmbedState extends AppState {
 
 	override readonly offersWatch: boolean;
 	override readonly offersFaults: boolean;
+	override readonly offersCommands: boolean;
 	readonly isPost: boolean = false;
 	/** The most recently created session. */
 	lab: Lab | undefined;
@@ -98,6 +99,7 @@ export class EmbedState extends AppState {
 	) {
 		super(VIEWS, { settings: new FrameSettings() });
 		this.offersWatch = options.watch;
+		this.offersCommands = options.controls.has('commands');
 		this.offersFaults = options.controls.has('faults') && !options.readonly;
 		const step = options.variant || (options.watch ? watchedStep(options.steps.first) : options.steps.first);
 		this.router.route = options.state

@@ -2,9 +2,9 @@ import { parseRemoteLessonHash } from '../routing/remote-lesson.ts';
 import { readCluster } from './cluster.ts';
 
 const VIEWS = ['both', 'diagram', 'terminal', 'lesson'] as const;
-const CONTROLS = ['timeline', 'faults', 'reset', 'share'] as const;
+const CONTROLS = ['timeline', 'faults', 'commands', 'reset', 'share'] as const;
 /** The controls shown if the `controls` option isn't set. */
-const DEFAULT_CONTROLS = /* @__PURE__ */ CONTROLS.slice(0, 3);
+const DEFAULT_CONTROLS = /* @__PURE__ */ CONTROLS.slice(0, 4);
 
 /** The option names, used both as `<swarm-lab>` attributes and as query parameters of the frame. */
 export const OPTIONS = [

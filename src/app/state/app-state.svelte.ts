@@ -52,6 +52,8 @@ export class AppState implements AppContext {
 	readonly offersWatch: boolean = true;
 	/** False if the page has no controls that break or repair machines. */
 	readonly offersFaults: boolean = true;
+	/** False if the diagrams' controls mustn't type commands. */
+	readonly offersCommands: boolean = true;
 	private readonly sessions = new Set<Session>();
 
 	/** The displayed session, or undefined on pages without a cluster. */

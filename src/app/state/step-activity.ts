@@ -35,6 +35,11 @@ export function isResultRevealed(
 	return Boolean(state?.done && state.tried) && checksOf(step).length > 0 && !isAfterGoals(step, question);
 }
 
+/** Saves the learner's answer to a prediction. A `choice` of -1 skips it. */
+export function savePrediction({ facts, notes }: Session, step: Step, question: Prediction, choice: number): void {
+	notes.answers[answerKey(step, question)] = { choice, sure: 'fairly', at: facts.past.events.at(-1)?.seq ?? 0 };
+}
+
 /** Returns the outcome of a prediction, or undefined until it's answered and its result is known. */
 export function verdictOf(
 	{ facts, notes }: Pick<Session, 'facts' | 'notes'>,

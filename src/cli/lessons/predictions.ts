@@ -1,5 +1,6 @@
-import { predictionsOf } from '../../core/lesson/lesson-types.ts';
-import { hasRevealCondition } from '../../core/lesson/questions/prediction-result.ts';
+import { predictionsOf, type Prediction } from '../../core/lesson/lesson-types.ts';
+import { expectedResult } from '../../core/lesson/questions/judge.ts';
+import { hasRevealCondition, type PredictionResult } from '../../core/lesson/questions/prediction-result.ts';
 import { htmlToText, formatProblem } from './lint.ts';
 import type { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
@@ -20,6 +21,15 @@ export function checkUnanswered({ lesson, runner }: LessonPlay, report: LessonRe
 	});
 }
 
+/** With `point`, the marked choices must be exactly those that count, unless none is marked. */
+function isExpected(prediction: Prediction, { came, reasons }: PredictionResult): boolean {
+	const marked = expectedResult(prediction).came;
+	if (!prediction.point) return came.includes(marked[0]!);
+	if (came.length === 0 || marked.length === 0) return came.length > 0;
+	// A real swarm doesn't report ties.
+	return came.every((choice) => marked.includes(choice)) && (!reasons || came.length === marked.length);
+}
+
 /** Checks that the solution of the current step gives each question the answer that the lesson marks as right. */
 export function checkPredictions({ lesson, runner, world }: LessonPlay, report: LessonReport): void {
 	const { verdicts } = runner.state.steps[runner.state.current]!;
@@ -29,8 +39,7 @@ export function checkPredictions({ lesson, runner, world }: LessonPlay, report: 
 	for (const [i, prediction] of predictions.entries()) {
 		if (!hasRevealCondition(prediction)) continue;
 		report.tally['CI-13'] += prediction.choices.length;
-		const right = prediction.choices.findIndex((choice) => choice.right);
-		if (verdicts[i]?.came.includes(right)) continue;
+		if (verdicts[i] && isExpected(prediction, verdicts[i])) continue;
 		const came = verdicts[i]?.came.map((choice) => `"${htmlToText(prediction.choices[choice]!.html)}"`).join(', ');
 		const { seed } = world.recording();
 		report.problems.push(

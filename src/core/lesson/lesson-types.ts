@@ -70,6 +70,18 @@ export interface GoalNote {
 	kind?: NoteKind;
 }
 
+/** A part of a drawn goal. */
+export interface GoalShape {
+	/** Running tasks of `service` on `node`, no tasks on `node`, or the swarm's managers. */
+	kind: 'tasks' | 'empty' | 'managers';
+	service: string;
+	node: string;
+	wanted: number;
+	orMore: boolean;
+	/** The CEL expression for the present number. The goal's `that` and its picture both come from it. */
+	count: string;
+}
+
 export interface Check {
 	/** The goal's description, as a single line of HTML. */
 	goal: string;
@@ -77,6 +89,8 @@ export interface Check {
 	keep?: KeptObject[];
 	/** The CEL condition that defines the goal. It's evaluated against a `Snapshot`. */
 	that: string;
+	/** The shapes that the diagrams draw for this goal. */
+	draw?: GoalShape[];
 	/** An optional CEL condition. Programs and requests only count towards the goal if they ran while it was true. */
 	while?: string;
 	/** The first note whose `when` is true or missing is shown. */
@@ -103,6 +117,15 @@ export interface Choice {
 	 * A CEL expression that is true if this outcome happened. If omitted, the right choice is assumed to have happened.
 	 */
 	that?: string;
+}
+
+/** What a prediction asks the learner to point at. */
+export interface Pointing {
+	/** The node that gets a task of `service`, the replica of `service` that answers, or the side that keeps a leader. */
+	at: 'node' | 'replica' | 'side';
+	service: string;
+	/** For each choice, the names of its machines or its task. The list is empty for "neither side". */
+	targets: string[][];
 }
 
 /** A command as shown in the lesson, with the machine from its prompt. `text` can have several lines. */
@@ -144,10 +167,10 @@ export interface Attempt {
 }
 
 /**
- * UI elements that a step can reveal. `diagram` draws the learner's attention to the diagram. `peeks` has no effect,
- * and is accepted because released lessons use it.
+ * UI elements that a step can reveal. `diagram` draws the learner's attention to the diagram. `controls` keeps the
+ * diagram's Docker commands in a turn or a challenge. `peeks` has no effect, and is accepted because released lessons use it.
  */
-export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram', 'figure'] as const;
+export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram', 'figure', 'controls'] as const;
 export type Showable = (typeof SHOWABLE)[number];
 
 export interface Step {
@@ -211,6 +234,8 @@ export interface Lesson {
 	seedFixed: boolean;
 	/** Image repositories that can't be pulled, from the `missing` setting. */
 	missingImages?: string[];
+	/** True if the Browser tab keeps its connections. Lessons have to ask for that, because older ones rely on new ones. */
+	keepsConnections?: true;
 	view: DiagramName[];
 	/** The HTML before the first step. */
 	intro: string;

@@ -117,7 +117,10 @@ export class ClusterView {
 
 	apply(event: SeenEvent): void {
 		if (this.rollouts) reduceRollouts(this.rollouts, event, this);
-		if (event.type === 'life') return;
+		if (event.type === 'life') {
+			if (event.what === 'turn') this.machine(event.where).turns.set(event.port, event.next);
+			return;
+		}
 		this.version++;
 		if (event.type !== 'net.send' && event.type !== 'net.recv' && event.type !== 'raft.timer') this.changes++;
 		reduceEffects(this.commands, event);

@@ -8,14 +8,17 @@ export const RECORDING_VERSION = 1;
 export const BRANCHED_VERSION = 2;
 /** Format version that adds initial files and file inputs. It may also contain `branches`. */
 export const FILES_VERSION = 3;
-/** Format version that adds a post's stand-in registries, and the machines that a series adds. It's the newest. */
+/** Format version that adds a post's stand-in registries, and the machines that a series adds. */
 export const POST_VERSION = 4;
+/** Format version that adds the browser's kept connections. It's the newest. */
+export const CONNECTIONS_VERSION = 5;
 
 /**
  * Returns the oldest format version that can represent a recording, so that older Swarmlab versions can open it if
  * possible.
  */
 export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inputs'>): Recording['version'] {
+	if (inputs.some((input) => input.type === 'browse' && input.connection)) return CONNECTIONS_VERSION;
 	if (cluster.standInRegistries ?? cluster.machines.some(({ added }) => added)) return POST_VERSION;
 	return cluster.files?.length || inputs.some(isFileInput) ? FILES_VERSION : RECORDING_VERSION;
 }
@@ -27,4 +30,4 @@ export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inpu
 export const MISSING_UP_TO_0_3_0: readonly string[] = ['nosuch*', 'hypriot/*', 'nigelpoulton/*'];
 
 /** Swarmlab's version. It has to equal `version` in package.json. */
-export const SWARMLAB_VERSION = '1.16.0';
+export const SWARMLAB_VERSION = '1.17.0';

@@ -10,7 +10,15 @@ import {
 	type StartFile
 } from './cluster-shape.ts';
 import type { Outcome } from './outcome.ts';
-import { BRANCHED_VERSION, FILES_VERSION, POST_VERSION, RECORDING_VERSION, versionOf } from './recording-version.ts';
+import type { PageRequest } from './outside/page.ts';
+import {
+	BRANCHED_VERSION,
+	CONNECTIONS_VERSION,
+	FILES_VERSION,
+	POST_VERSION,
+	RECORDING_VERSION,
+	versionOf
+} from './recording-version.ts';
 import { parseJson } from '../formats/lenient.ts';
 
 export * from './recording-version.ts';
@@ -18,7 +26,7 @@ export * from './recording-version.ts';
 /** Everything needed to replay a session deterministically. */
 export interface Recording {
 	/** File format version, as returned by `versionOf`. */
-	version: typeof RECORDING_VERSION | typeof FILES_VERSION | typeof POST_VERSION;
+	version: typeof RECORDING_VERSION | typeof FILES_VERSION | typeof POST_VERSION | typeof CONNECTIONS_VERSION;
 	/** The Swarmlab version that saved the recording. Missing in recordings from 0.1.0. */
 	madeBy?: string;
 	/**
@@ -65,7 +73,7 @@ export type InputAction =
 			n: number;
 	  }
 	/** A navigation in the simulated browser. `n` is its sequence number, starting at 1. */
-	| { type: 'browse'; url: string; method: 'GET' | 'POST'; body: string; n: number }
+	| ({ type: 'browse'; n: number } & PageRequest)
 	/** Saves a file at an absolute path. */
 	| { type: 'file'; machine: string; path: string; text: string }
 	/** Saves a file as a change to its previously saved text. See file-inputs.ts. */
@@ -104,7 +112,9 @@ export function readRecording(text: string): Recording {
 	const record = object(value, 'file');
 	if (!('version' in record) || !('inputs' in record)) throw new RecordingError('not a recording', 'version, inputs');
 	if (
-		![RECORDING_VERSION, BRANCHED_VERSION, FILES_VERSION, POST_VERSION].some((version) => version === record['version'])
+		![RECORDING_VERSION, BRANCHED_VERSION, FILES_VERSION, POST_VERSION, CONNECTIONS_VERSION].some(
+			(version) => version === record['version']
+		)
 	)
 		throw new RecordingError('other version', String(record['version']));
 	const cluster = object(record['cluster'], 'cluster');
@@ -172,6 +182,7 @@ export function readRecording(text: string): Recording {
 					url: string(input['url'], `${at}.url`),
 					method: input['method'] === 'POST' ? 'POST' : 'GET',
 					body: string(input['body'], `${at}.body`),
+					...connectionOf(input['connection'], `${at}.connection`),
 					n: number(input['n'], `${at}.n`)
 				};
 			case 'file':
@@ -249,6 +260,12 @@ function commandTime(record: Record<string, unknown>, end: number): Pick<Recordi
 	if (from !== undefined) return { commandsTakeTimeFrom: number(from, 'commandsTakeTimeFrom') };
 	// Recordings from 0.1.0 have no `madeBy`. Preserve their timing, unless they are empty.
 	return record['madeBy'] === undefined && end > 0 ? { commandsTakeTimeFrom: end + 1 } : {};
+}
+
+function connectionOf(connection: unknown, at: string): Pick<PageRequest, 'connection'> {
+	if (connection === 'kept' || connection === 'new') return { connection };
+	if (connection !== undefined) throw new RecordingError('broken', at);
+	return {};
 }
 
 function readOutcome(value: unknown): Outcome {

@@ -10,6 +10,7 @@ import { machine } from './cluster/machine.ts';
 import { messages } from './cluster/messages.ts';
 import { moments } from './cluster/moments.ts';
 import { networks } from './cluster/networks.ts';
+import { play } from './cluster/play.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
 import { rollout } from './cluster/rollout.ts';
@@ -43,6 +44,7 @@ export const cluster = {
 	app,
 	classic,
 	seenBy,
+	play,
 	breaking,
 	broken: brokenText,
 	events,

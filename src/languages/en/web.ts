@@ -15,6 +15,12 @@ export const web = {
 		cancel: 'Cancel'
 	},
 	took: (ms: number): string => (ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`),
+	connection: {
+		new: (seconds: number): string => `Reloads keep this connection, until it's idle for ${seconds} s.`,
+		reused: (seconds: number): string => `Same connection as before, until it's idle for ${seconds} s.`,
+		closed: 'The server has closed the connection.',
+		again: 'New connection'
+	},
 	distrust: {
 		'self-signed': 'A real browser would warn you: the certificate is self-signed.',
 		'self-signed in chain': "A real browser would warn you: it doesn't know the certificate's issuer.",

@@ -28,7 +28,7 @@ function portSentences({ ports, rows }: IngressViewModel, language: Language): s
 }
 
 /** Builds the text alternative of the Ingress diagram. */
-export function ingressText(view: IngressViewModel, language: Language): TextAlternative {
+export function ingressText(view: IngressViewModel, language: Language, { isAsked = false } = {}): TextAlternative {
 	const { ingress: texts, clock, space } = CLUSTER_TEXTS[language];
 	const { table } = texts;
 	const tables: TextTable[] = [
@@ -52,12 +52,13 @@ export function ingressText(view: IngressViewModel, language: Language): TextAlt
 			caption: table.ports,
 			head: table.portHead,
 			rows: view.ports.flatMap(({ port, nodes }, index) =>
-				nodes.map(({ machine, state, tasks, gate }) => ({
+				nodes.map(({ machine, state, tasks, gate, next }) => ({
 					key: index === 0 ? machine : `${machine} ${index}`,
 					cells: [
 						machine,
 						gate && isOpen(state) ? texts.access.gate(gate) : `${port} ${table.portState[state]}`,
-						tasks.map(({ name }) => name).join(', ') || texts.noTask
+						tasks.map(({ name }) => name).join(', ') || texts.noTask,
+						isAsked ? '' : (next?.name ?? '')
 					],
 					seq: view.rows.find((mark) => mark.machine === machine)?.seq
 				}))

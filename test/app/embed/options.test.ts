@@ -16,7 +16,7 @@ it("parses an embed's options from its URL", () => {
 		at: '',
 		view: 'both',
 		panels: [],
-		controls: new Set(['timeline', 'faults', 'reset']),
+		controls: new Set(['timeline', 'faults', 'commands', 'reset']),
 		readonly: false,
 		watch: false,
 		sync: '',

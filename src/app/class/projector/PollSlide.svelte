@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { answerKey } from '../../../classroom/progress/progress.ts';
 	import { talliesOf } from '../../../classroom/table/answers.ts';
+	import { printedAnswer } from '../../../core/lesson/questions/printed-answer.ts';
 	import { shownOrder } from '../../../core/lesson/questions/shown-order.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Card from './Card.svelte';
@@ -40,7 +41,7 @@
 		{/each}
 	</ol>
 	<p class="because" lang={lesson.language} role="status">
-		{#if isRevealed}{@html question.choices.find(({ right }) => right)?.because ?? ''}{/if}
+		{#if isRevealed}{@html printedAnswer(question.choices).because}{/if}
 	</p>
 </Card>
 

@@ -2,6 +2,7 @@
 	@component The teaching notes for a step: its goals, a solution, the answers to its predictions, and common mistakes.
 -->
 <script lang="ts">
+	import { printedAnswer } from '../../../core/lesson/questions/printed-answer.ts';
 	import { checksOf, formatAction, predictionsOf, solutionOf, type Action } from '../../../core/lesson/lesson-types.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { useTexts } from '../texts.ts';
@@ -56,13 +57,12 @@
 			{#if predictions.length > 0}
 				<h4>{t.predictions}</h4>
 				{#each predictions as { id: question, ask, choices } (question)}
+					{@const { html, because } = printedAnswer(choices)}
 					<div>{@html ask}</div>
 					<ul>
-						{#each choices.filter(({ right }) => right) as { html, because }, i (i)}
-							<li>
-								{@html html}{#if because}<span>{@html because}</span>{/if}
-							</li>
-						{/each}
+						<li>
+							{@html html}{#if because}<span>{@html because}</span>{/if}
+						</li>
 					</ul>
 				{/each}
 			{/if}

@@ -36,6 +36,8 @@ export interface DiagramProps {
 	recent?: readonly Moment[] | undefined;
 	/** True while a prediction is open, whose answer the diagram mustn't explain. */
 	isAsked?: boolean;
+	/** False on a page that shows no commands. */
+	hasTerminal?: boolean;
 	/** Subscribes to new batches of trace events, for animations. Returns a function that unsubscribes. */
 	watch: (watcher: (events: readonly SeenEvent[]) => void) => () => void;
 	/**

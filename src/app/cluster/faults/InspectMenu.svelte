@@ -12,6 +12,7 @@
 	import MenuFrame from './MenuFrame.svelte';
 	import { useOfferedTerminals } from './offered-terminals.ts';
 	import type { Inspection } from './task-commands.ts';
+	import { typeCommand } from './type-command.ts';
 
 	interface Props {
 		session: Session;
@@ -66,9 +67,7 @@
 	function choose(inspection: Inspection): void {
 		pointed = inspection.what;
 		if (!('command' in inspection)) return;
-		// Send Ctrl+E and Ctrl+U to clear any text that is already on the command line.
-		session.input(inspection.machine, '\x05\x15');
-		session.terminals.screens.type(inspection.machine, `${inspection.command}\r`);
+		typeCommand(session, inspection.machine, inspection.command);
 		app.openTerminal(inspection.machine);
 		onclose(false);
 	}

@@ -83,7 +83,7 @@ function on(cluster: ClusterView, machine: string, what: Inspection['what'], com
 }
 
 /** Returns the leader and the managers that it can reach, or an empty list if they don't form a quorum. */
-function reachableManagers(cluster: ClusterView): string[] {
+export function reachableManagers(cluster: ClusterView): string[] {
 	const all = cluster.managers();
 	const reachable = all.filter(
 		(name) =>
@@ -99,6 +99,6 @@ function isReachable(cluster: ClusterView, machine: string): boolean {
 	return condition === 'up' && away === '' && state !== 'down' && state !== 'none';
 }
 
-function isBusy({ commands }: ClusterView, machine: string): boolean {
+export function isBusy({ commands }: ClusterView, machine: string): boolean {
 	return commands.some((command) => command.machine === machine && command.code === undefined);
 }

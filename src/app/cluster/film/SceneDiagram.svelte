@@ -14,6 +14,8 @@
 		rate: number;
 		asText: boolean;
 		size: { width: number; height: number } | undefined;
+		hasTerminal?: boolean;
+		onmachine?: ((machine: string) => void) | undefined;
 	}
 
 	/** Diagrams use their phone layout below this width, in px. */
@@ -21,7 +23,7 @@
 	/** The largest space that the diagrams fill by themselves, in px. A larger one is zoomed. */
 	const FILLED = { width: 1300, height: 500 };
 
-	let { scene, language, rate, asText, size }: Props = $props();
+	let { scene, language, rate, asText, size, hasTerminal = true, onmachine }: Props = $props();
 	const outer = untrack(() => new Size(size?.width, size?.height));
 	const place = untrack(() => new Size(size?.width, size?.height));
 	const content = new Size();
@@ -53,7 +55,7 @@
 		class="place"
 		class:text={asText}
 		data-diagram={diagram}
-		inert={!asText}
+		inert={!asText && !onmachine}
 		tabindex={asText ? 0 : undefined}
 		style:zoom={zoom === 1 ? undefined : zoom}
 		use:place.observe
@@ -74,9 +76,10 @@
 					beliefs={show.includes('beliefs')}
 					{still}
 					{isAsked}
+					{hasTerminal}
 					watch={() => ignore}
 					onpick={ignore}
-					onmenu={ignore}
+					onmenu={onmachine ?? ignore}
 				/>
 			{/if}
 		</div>

@@ -23,6 +23,8 @@
 		size?: { width: number; height: number };
 		/** True if screen readers should announce each caption. */
 		isAnnounced?: boolean;
+		/** If set, the diagram can be used, and calls this when a machine or one of its tasks is pressed. */
+		onmachine?: (machine: string) => void;
 		/** Shown below the caption, such as a hold's buttons. */
 		children?: Snippet;
 	}
@@ -36,13 +38,14 @@
 		rows = 5,
 		size,
 		isAnnounced = false,
+		onmachine,
 		children
 	}: Props = $props();
 </script>
 
 <div class="screen">
 	<div class="stage">
-		{#if hasDiagram}<SceneDiagram {scene} {language} {rate} {asText} {size} />{/if}
+		{#if hasDiagram}<SceneDiagram {scene} {language} {rate} {asText} {size} hasTerminal={rows > 0} {onmachine} />{/if}
 	</div>
 	<div class="band">
 		<p class="caption" aria-live={isAnnounced ? 'polite' : 'off'} aria-atomic="true">

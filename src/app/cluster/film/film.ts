@@ -38,8 +38,8 @@ export interface Shot {
 	skipped?: string;
 	/** Set if the film waits for the viewer at the shot's end. */
 	hold?: Hold;
-	/** The right choice of the last hold. */
-	answer?: string;
+	/** The right choice of the last hold, followed by those that were tied with it. */
+	answers?: readonly string[];
 }
 
 /** A place in the trace: the state after all events up to this virtual time and sequence number. */

@@ -1,18 +1,22 @@
 <!-- @component The diagram panel, which shows the selected diagram below its tabs. -->
 <script lang="ts">
-	import type { Component } from 'svelte';
+	import { untrack, type Component } from 'svelte';
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { highlightMarks } from '../diagrams/frame/highlight-marks.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import IdleMachines from '../diagrams/frame/IdleMachines.svelte';
 	import { provideStage } from '../diagrams/frame/stage.ts';
+	import { providePlay } from '../diagrams/play/play.ts';
 	import MomentStill from '../explanation/MomentStill.svelte';
 	import { isBroken } from '../faults/is-broken.ts';
 	import LazyMarkMenu from '../faults/LazyMarkMenu.svelte';
 	import { lineStart } from '../faults/line-start.ts';
 	import { longPress } from '../faults/long-press.ts';
 	import { FAULT_TOOLS } from '../faults/lazy.ts';
+	import MarginText from '../play/MarginText.svelte';
+	import { SessionPlay } from '../play/session-play.svelte.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { viewerOf } from '../../simulation/session/viewpoint.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -47,6 +51,23 @@
 	let isDebrief = $derived(
 		session.phase === 'live' && session.initial?.lesson?.incident !== undefined && !session.isCauseHidden
 	);
+
+	const play = new SessionPlay({
+		get session() {
+			return session;
+		},
+		get canBreak() {
+			return !onmachine;
+		}
+	});
+	providePlay(play);
+	/** What the open prediction asks the learner to point at. */
+	let pointAt = $derived(play.asked?.guess === undefined ? play.asked?.question.point?.at : undefined);
+	$effect(() => {
+		if (!pointAt) return;
+		const best = ({ node: 'replicas', replica: 'ingress', side: 'raft' } as const)[pointAt];
+		untrack(() => lessonNav.guide.step.view ?? workspace.diagram.bring(best));
+	});
 
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
 	function onmenu(machine: string, mark: Element): void {
@@ -208,6 +229,7 @@
 					aria-label={settings.t.diagramNames[workspace.focus][0]}
 				>
 					{#if drawn && large}
+						{#if settings.asText}<MarginText {play} texts={CLUSTER_TEXTS[settings.language]} />{/if}
 						<LiveDiagram
 							{session}
 							name={large}

@@ -23,7 +23,8 @@
 	let t = $derived(WATCH_TEXTS[settings.language]);
 	let { player, lesson, failure } = $derived(screening);
 	let hold = $derived(player?.hold);
-	let answer = $derived(player?.shot.answer);
+	let answers = $derived(player?.shot.answers ?? []);
+	let [answer] = $derived(answers);
 	let height = $state(innerHeight);
 	/** The terminal's rows. A question needs their room for its choices. */
 	let rows = $derived(only === 'diagram' || hold ? 0 : height < 330 ? 2 : height < 520 ? 3 : 5);
@@ -70,8 +71,10 @@
 			{/if}
 			<p class="aside" class:visually-hidden={answer === undefined && !player.isOver} role="status">
 				{#if answer !== undefined}
-					{#if player.choice === answer}<Icon name="check" />{/if}
-					<Coded text={player.choice === answer ? t.right(answer) : t.answer(answer)} />
+					{@const isRight = answers.includes(player.choice ?? '')}
+					{@const all = answers.join(' / ')}
+					{#if isRight}<Icon name="check" />{/if}
+					<Coded text={isRight ? t.right(all) : t.answer(all)} />
 				{/if}
 				{#if player.isOver}<strong>{ending}</strong>{/if}
 			</p>

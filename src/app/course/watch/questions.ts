@@ -8,6 +8,7 @@ import {
 	type Lesson,
 	type Step
 } from '../../../core/lesson/lesson-types.ts';
+import { expectedResult } from '../../../core/lesson/questions/judge.ts';
 import { shownOrder } from '../../../core/lesson/questions/shown-order.ts';
 import type { Hold, Point } from '../../cluster/film/film.ts';
 import { readingMs } from '../../cluster/film/pace.ts';
@@ -18,8 +19,8 @@ export interface Question {
 	at: Point;
 	ask: string;
 	hold: Hold;
-	/** The right choice, and the reason for it. */
-	answer: string;
+	/** The right choice, followed by those that were tied with it, and the reason. */
+	answers: string[];
 	because: string;
 }
 
@@ -46,17 +47,18 @@ export function takeAfter(block: Block, { step, footage }: FilmedStep): StepFoot
 
 /** Returns a step's predictions. Each is asked before the action that follows it. */
 export function questionsOf({ step, footage }: FilmedStep, lesson: Lesson): Question[] {
-	return predictionsOf(step).map((prediction) => {
+	return predictionsOf(step).map((prediction, i) => {
 		const ask = codedText(prediction.ask);
 		const order = shownOrder(prediction, lesson, answerKey(step, prediction));
 		const choices = order.map((index) => codedText(prediction.choices[index]!.html));
-		const right = prediction.choices.find((choice) => choice.right)!;
+		const came = prediction.point ? footage.came[i]! : expectedResult(prediction).came;
+		const right = came.map((index) => prediction.choices[index]!);
 		return {
 			at: takeAfter(prediction, { step, footage })?.from ?? footage.settled,
 			ask,
 			hold: { ms: readingMs([ask, ...choices].join(' ')) + THINKING_MS, choices },
-			answer: codedText(right.html),
-			because: beginningOf(codedText(right.because)) || step.title
+			answers: right.map(({ html }) => codedText(html)),
+			because: beginningOf(codedText(right[0]?.because ?? '')) || step.title
 		};
 	});
 }

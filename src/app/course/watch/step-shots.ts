@@ -73,8 +73,8 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 			const { ask, hold } = beat.question;
 			add({ ms: LOOK_MS, picture: standing(beat.at), caption: ask, hold, diagram: stepView(edit, studio) });
 		} else {
-			const { because, answer } = beat.question;
-			add({ ...left, ms: readingMs(because), picture: standing(beat.at), caption: because, answer });
+			const { because, answers } = beat.question;
+			add({ ...left, ms: readingMs(because), picture: standing(beat.at), caption: because, answers });
 		}
 	}
 
@@ -83,11 +83,11 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 	const caption = step.caption ?? question?.because ?? resultOf(edit, last, studio) ?? headingOf(edit, studio.lesson);
 	// Without anything to add, the step's last shot is its end.
 	if (!question && shots.some((shot) => shot.caption === caption || shot.result === caption)) return shots;
-	const ms = readingMs(`${caption} ${question?.answer ?? ''}`);
+	const ms = readingMs(`${caption} ${question?.answers[0] ?? ''}`);
 	const tail = { from: footage.settled, to: footage.to, ms: Math.max(ms, footage.to.t - footage.settled.t) };
 	const picture = tidying ? standing(tidying.from) : tail;
 	const diagram = diagramOf(edit, last, studio.lesson);
-	add({ ...left, ms, picture, caption, diagram, ...(question && { answer: question.answer }) });
+	add({ ...left, ms, picture, caption, diagram, ...(question && { answers: question.answers }) });
 	if (tidying && edit.takes.has(tidying)) add(takeShot(edit, tidying, undefined, studio));
 	return shots;
 }

@@ -1,5 +1,6 @@
 <!-- @component The Browser tab: an address bar with suggestions, and the page loaded from the simulated cluster. -->
 <script lang="ts">
+	import { IDLE_CONNECTION_MS } from '../../../core/world/outside/page.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../settings/settings.svelte.ts';
@@ -62,6 +63,10 @@
 		web.draft = undefined;
 		web.chosen = true;
 		void web.open(web.address.host?.trim() ?? addressOf(web.address.machine)).then(showAddress);
+	}
+
+	function reconnect(): void {
+		void web.load({ url: result!.url, method: 'GET', body: '', connection: 'new' }).then(showAddress);
 	}
 
 	function signIn(user: string, password: string): void {
@@ -181,11 +186,18 @@
 			></iframe>
 		{/if}
 	</div>
-	{#if result && !web.loading}
-		<p class="foot">
+	<!-- The line stays while a page is loading, so that its buttons keep the focus. -->
+	{#if result}
+		<p class="foot" class:loading={web.loading}>
 			{#if result.status > 0}<code>{result.status}</code>{/if}
 			<span>{t.took(result.ms)}</span>
 			{#if result.distrust}<span>{t.distrust[result.distrust]}</span>{/if}
+			{#if result.connection === 'closed'}
+				<span>{t.connection.closed}</span>
+			{:else if result.connection}
+				<span>{t.connection[result.connection](IDLE_CONNECTION_MS / 1000)}</span>
+				<button class="button small" onclick={reconnect}>{t.connection.again}</button>
+			{/if}
 			<VisitorsSwitch {session} site={siteOf(result.url)} />
 		</p>
 	{/if}
@@ -199,6 +211,10 @@
 		min-width: 0;
 		min-height: 0;
 		background: var(--panel);
+	}
+
+	.loading > :is(code, span) {
+		visibility: hidden;
 	}
 
 	.bar {

@@ -97,7 +97,12 @@ export class Session {
 	readonly time: TimeMachine;
 	readonly stills = new Stills(this);
 	/** The state of the simulated Browser tab. */
-	readonly web = new WebPage((request) => this.runAction(() => this.call('browse', request)));
+	readonly web = new WebPage(({ connection = 'kept', ...request }) => {
+		const lesson = this.initial?.lesson;
+		return this.runAction(() =>
+			this.call('browse', !lesson || lesson.keepsConnections ? { ...request, connection } : request)
+		);
+	});
 	/** Access to the machines' files, and the editor's tabs. */
 	readonly files = new OpenFiles(this, (place, text) => this.writeFile(place, text));
 	readonly notes = new LessonNotes();

@@ -6,7 +6,7 @@ export const FILTER_SPEED = 10;
 
 /**
  * Thins out routine events at high speed. Each batch keeps only each manager's last Raft timer and those before a change
- * of role, the last request per route, and the first and last simulated visit per second. If a message's send event was
+ * of role, the last request per route and turn per port, and the first and last simulated visit per second. If a message's send event was
  * kept, so is its receive event, so that its animation ends.
  */
 export class EventFilter {
@@ -34,10 +34,11 @@ export class EventFilter {
 				if (!last.has(`first ${second}`)) last.set(`first ${second}`, event);
 				last.set(`last ${second}`, event);
 			} else if (event.type === 'journey') last.set(event.way, event);
+			else if (event.type === 'life' && event.what === 'turn') last.set(`turn ${event.where} ${event.port}`, event);
 		}
 		const latest = new Set([...last.values(), ...timers.values(), ...beforeElections, ...this.aroundFailures(events)]);
 		return events.filter((event) => {
-			if (event.type === 'life') return true;
+			if (event.type === 'life') return event.what !== 'turn' || latest.has(event);
 			const isSent = event.type === 'net.recv' ? this.inFlight.has(event.id) : latest.has(event) || !isNoise(event);
 			if (isSent) this.track(event);
 			return isSent;

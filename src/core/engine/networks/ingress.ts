@@ -53,6 +53,11 @@ export class RoundRobin {
 		return this.backends.length;
 	}
 
+	/** The ID of the task whose turn is next, or '' if there's none. */
+	get upNext(): string {
+		return this.backends[this.next]?.taskId ?? '';
+	}
+
 	/** Replaces the backends, preserving the order of those that remain. Returns true if the list changed. */
 	update(wanted: readonly Backend[]): boolean {
 		const before = this.order.join();
@@ -93,6 +98,10 @@ interface VirtualServer {
 	readonly service: string;
 	readonly tasks: RoundRobin;
 	close: (() => void) | undefined;
+}
+
+function traceTurn({ sim, where }: EngineContext, { port, tasks }: VirtualServer): void {
+	sim.trace.emit({ type: 'life', what: 'turn', where, port, next: tasks.upNext });
 }
 
 /** Matches a client's TCP connect timeout. */
@@ -219,6 +228,7 @@ export class Ingress {
 				});
 				return 'refused';
 			}
+			traceTurn(context, server);
 			if (!isCheck) noteMeshDifferences(context, networks, gossip, client);
 			const { backend, index } = choice;
 			const destination = destinationOf(backend);
@@ -270,7 +280,8 @@ export class Ingress {
 		};
 	}
 
-	private traceBackends({ service, serviceId, port, tasks }: VirtualServer): void {
+	private traceBackends(server: VirtualServer): void {
+		const { service, serviceId, port, tasks } = server;
 		this.context.sim.trace.emit({
 			type: 'ingress.backends',
 			where: this.context.where,
@@ -279,6 +290,7 @@ export class Ingress {
 			port,
 			tasks: tasks.order
 		});
+		traceTurn(this.context, server);
 	}
 
 	private tracePorts(): void {

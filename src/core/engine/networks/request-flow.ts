@@ -27,6 +27,7 @@ export class RequestFlow {
 	private journey: Journey | undefined;
 	private startedMs: number;
 	private isOver = false;
+	private isKept = false;
 
 	constructor(
 		private readonly sim: Sim,
@@ -47,7 +48,8 @@ export class RequestFlow {
 			to,
 			address,
 			port,
-			...(by && by !== 'program' && { isFollowed: new JsonOmitted(true as const) })
+			...(by && by !== 'program' && { isFollowed: new JsonOmitted(true as const) }),
+			...(this.isKept && { isKept: new JsonOmitted(true as const) })
 		}));
 		if (!this.isOver) scope.after(SILENT_MS, () => this.flush());
 	}
@@ -59,6 +61,7 @@ export class RequestFlow {
 			this.journey = current;
 			this.startedMs = this.sim.now;
 			this.n = undefined;
+			this.isKept = true;
 			this.isOver = false;
 		}
 		this.flush();

@@ -1,6 +1,6 @@
 import type { Language } from '../../locale/languages.ts';
 import type { Glossary } from './glossary.ts';
-import type { LessonDefaults } from '../parse/parse.ts';
+import { BROWSER_PROBLEM, type LessonDefaults } from '../parse/parse.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
 
 /** A group of chapters in a course. */
@@ -54,6 +54,9 @@ export function parseCourse(text: string, file: string): Course {
 		chapters.fail('`chapters` is missing. It must be a list, and each chapter needs an `id` and `lessons`.');
 	const course: Course = { chapters: [], defaults: new Map(), glossary: new Map() };
 	const stages = readStages(root.get('stages', {}));
+	const browser = root.get('browser', 'close');
+	if (browser.value !== 'keep-alive' && browser.value !== 'close') browser.fail(BROWSER_PROBLEM);
+	const common = root.has('browser') && { browser: browser.value };
 	for (const chapter of chapters.items()) {
 		// For compatibility, a value without keys, such as `[]`, counts as an empty chapter.
 		if (!chapter.isGiven || chapter.keys().length > 0) chapter.map(CHAPTER_KEYS);
@@ -69,7 +72,7 @@ export function parseCourse(text: string, file: string): Course {
 			lessons
 		});
 		for (const lesson of lessons)
-			course.defaults.set(lesson, { ...(chapter.get('defaults').value ?? {}), chapter: id });
+			course.defaults.set(lesson, { ...common, ...(chapter.get('defaults').value ?? {}), chapter: id });
 	}
 	if (root.has('incidents')) course.incidents = readIncidents(root.get('incidents'));
 	if (root.has('core')) course.electives = readElectives(root.get('core'), [...course.defaults.keys()]);

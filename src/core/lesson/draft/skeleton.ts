@@ -38,6 +38,7 @@ export function skeleton({ steps, ...head }: SkeletonHead & { steps: readonly Sk
 		`minutes: ${head.minutes}`,
 		`era: "${head.era}"`,
 		`cluster: ${head.cluster}`,
+		'browser: keep-alive',
 		'---'
 	];
 	return `${[lines.join('\n'), ...(head.intro ? [head.intro] : []), ...steps.flatMap(stepParts)].join('\n\n')}\n`;

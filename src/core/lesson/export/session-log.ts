@@ -243,9 +243,11 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 				);
 				break;
 			}
-			case 'browse':
-				world.browse({ url: input.url, method: input.method, body: input.body }, () => {});
+			case 'browse': {
+				const { url, method, body, connection } = input;
+				world.browse({ url, method, body, ...(connection && { connection }) }, () => {});
 				break;
+			}
 			case 'file': {
 				const { machine, path, text } = input;
 				const before = world.readFile(machine, path);

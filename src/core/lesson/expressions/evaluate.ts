@@ -86,6 +86,8 @@ export interface CheckResult {
 	/** What `say` asks the learner to do, if the lesson has declared that. */
 	noteKind?: NoteKind;
 	progress?: { reached: number; wanted: number };
+	/** For a drawn goal, the present number of each shape. */
+	counts?: number[];
 	/** If the goal is only waiting for time to pass, the virtual time in ms at which it will be reached. */
 	waitsUntil?: number;
 }
@@ -129,6 +131,7 @@ export function evaluateCheck(check: Check, now: Snapshot, before: Snapshot): Ch
 	const note = passed ? undefined : check.else.find(({ when }) => when === undefined || holds(when, now, before));
 	if (note) result.say = note.say;
 	if (note?.kind) result.noteKind = note.kind;
+	if (check.draw) result.counts = check.draw.map((shape) => count(shape.count, now, before));
 	if (check.progress) {
 		const wanted = count(check.progress.wanted, counted, before);
 		result.progress = { reached: Math.min(wanted, count(check.progress.reached, counted, before)), wanted };

@@ -37,6 +37,8 @@ export interface StepFootage {
 	to: Point;
 	/** The step's takes. `isAnswered` marks those that begin when its predictions already have their results. */
 	takes: (Take & { reachesGoal: boolean; isAnswered: boolean })[];
+	/** For each of the step's predictions, the choices that came true. */
+	came: number[][];
 	/** False if the solution didn't reach the goals. */
 	isDone: boolean;
 }

@@ -57,7 +57,8 @@ function* shootStep(index: number, isSecret: boolean, camera: Camera, runner: Le
 	if (!isSecret && state().testRound !== undefined)
 		for (const mark of [TEST_MARKS.begun, TEST_MARKS.passed]) yield* machines.enter(mark);
 	yield* machines.wait(TAIL_MS);
-	return { index, from, settled, to: camera.point, takes, isDone: hasSucceeded };
+	const came = state().verdicts.map((verdict) => verdict?.came ?? []);
+	return { index, from, settled, to: camera.point, takes, came, isDone: hasSucceeded };
 }
 
 /** Returns the commands and faults that a learner sees as soon as a step opens. */

@@ -2,7 +2,7 @@ import type { ExperimentId } from '../experiment/experiment.ts';
 import type { Fence } from './fence.ts';
 import type { Figure } from '../figure/figure.ts';
 import type { FileChange, FileExcerpt } from '../files/change.ts';
-import type { Block, Check, Choice, FigureRow, LessonCommand } from '../lesson-types.ts';
+import type { Block, Check, Choice, FigureRow, LessonCommand, Pointing } from '../lesson-types.ts';
 import { readQuiz, type Quiz } from '../questions/quiz.ts';
 import type { ChoiceOrder } from '../questions/shown-order.ts';
 import { readTurn } from '../turn/read-turn.ts';
@@ -32,6 +32,8 @@ export interface Blocks {
 		ask: string;
 		choices: Choice[];
 		order?: ChoiceOrder;
+		/** Set if the learner can answer in the diagram. Any number of choices can then be marked as right. */
+		point?: Pointing;
 		/**
 		 * When to reveal the answer: the index of a goal that has to pass, or a CEL condition. -1 means after the next
 		 * command or the step's experiment.
@@ -101,9 +103,10 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 		minutes: 0
 	},
 	predict: {
-		read: ({ yaml, text, line, step }) => yaml.predict(text, line, step),
-		untranslated: ({ id, reveal, afterMs, choices }) => ({
+		read: (fence) => fence.yaml.predict(fence),
+		untranslated: ({ id, point, reveal, afterMs, choices }) => ({
 			id,
+			point,
 			reveal,
 			after: afterMs,
 			choices: choices.map(({ right, that }) => [right, that])

@@ -52,6 +52,9 @@ export class BodyParser {
 		for (const [id, line] of this.formerIds) {
 			if (this.ids.has(id)) this.mistakes.report(line, `\`was\` names \`${id}\`, but a step still has this ID.`);
 		}
+		for (const { draw, line } of isIncident ? this.lesson.steps.flatMap(checksOf) : [])
+			if (draw)
+				this.mistakes.report(line, "an incident's goals are only checked on a copy, so they can't have `draw`.");
 		for (const step of this.lesson.steps.slice(isIncident ? 1 : 0)) this.complete(step);
 	}
 

@@ -26,10 +26,13 @@ export interface LessonDefaults {
 	era?: string;
 	cluster?: unknown;
 	minutes?: number;
+	browser?: unknown;
 	chapter: string;
 	/** Reusable hints from advice.yaml. */
 	advice?: Advice;
 }
+
+export const BROWSER_PROBLEM = '`browser` must be keep-alive or close.';
 
 const FRONT_KEYS = [
 	'format',
@@ -43,6 +46,7 @@ const FRONT_KEYS = [
 	'view',
 	'files',
 	'missing',
+	'browser',
 	'define',
 	'difficulty',
 	'variants',
@@ -142,6 +146,9 @@ export function buildLesson(
 	if (front['kind'] === 'essay') lesson.isEssay = true;
 	else if (front['kind'] === 'project') lesson.project = { variants: [] };
 	else if ((front['kind'] ?? 'lesson') !== 'lesson') report(lineOf('kind'), '`kind` must be lesson, project or essay.');
+	const browser = front['browser'] ?? defaults.browser ?? 'close';
+	if (browser === 'keep-alive') lesson.keepsConnections = true;
+	else if (browser !== 'close') report(lineOf('browser'), BROWSER_PROBLEM);
 	if (front['missing'] !== undefined) {
 		const names = [front['missing']].flat();
 		if (names.every(isRepository)) lesson.missingImages = names;

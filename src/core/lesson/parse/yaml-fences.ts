@@ -2,24 +2,28 @@ import type { Blocks } from './blocks.ts';
 import { readOrder } from '../questions/choice-order.ts';
 import { splitChoice } from '../questions/choice-text.ts';
 import type { Definitions } from '../expressions/definitions.ts';
+import { conditionOf, readShapes } from './drawn-goal.ts';
 import { notADuration, parseDuration } from './duration.ts';
 import { EXPERIMENT_IDS } from '../experiment/experiment.ts';
 import type { Fence } from './fence.ts';
 import { unknownKey } from '../lesson-error.ts';
-import { NOTE_KINDS, type Check, type Choice, type GoalNote, type Step } from '../lesson-types.ts';
+import { NOTE_KINDS, type Check, type Choice, type GoalNote } from '../lesson-types.ts';
 import type { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
+import { POINTING_KEYS, readPointing } from './pointing.ts';
 import { questionId } from '../questions/question-id.ts';
 import { NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
 
-const CHECK_KEYS = ['goal', 'that', 'while', 'else', 'within', 'progress', 'holds', 'test', 'alone'] as const;
+const CHECK_KEYS = ['goal', 'that', 'draw', 'while', 'else', 'within', 'progress', 'holds', 'test', 'alone'] as const;
 const ELSE_KEYS = ['when', 'say', 'advice', ...NOTE_KINDS, 'silent'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
-const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id', 'order'] as const;
+const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id', 'order', 'point', ...POINTING_KEYS] as const;
 const CHOICE_KEYS = ['say', 'that'] as const;
+
+const machinesOf = ({ cluster }: Fence['lesson']): string[] => cluster.machines.map(({ name }) => name);
 
 type Markdown = ReturnType<typeof lessonMarkdown>;
 
@@ -38,10 +42,17 @@ export class YamlFences {
 		readonly definitions: Definitions
 	) {}
 
-	check({ text, line, step, shell }: Fence): Check {
+	check({ text, line, lesson, step, shell }: Fence): Check {
 		const yaml = new YamlBlock(text, line, CHECK_KEYS, this.mistakes, this.definitions);
 		const goal = yaml.need('goal', 'tell the learner in one line what to achieve');
-		if (yaml.get('that') === undefined)
+		const draw = yaml.get('draw') === undefined ? undefined : readShapes(yaml.node('draw'), machinesOf(lesson));
+		for (const key of draw ? ['that', 'while', 'test', 'holds'] : [])
+			if (yaml.get(key) !== undefined)
+				yaml.fail(
+					key,
+					`a goal with \`draw\` is reached while its picture is filled, so it can't have \`${key}\`. Add another goal.`
+				);
+		if (!draw && yaml.get('that') === undefined)
 			this.mistakes.fail(
 				line + 1,
 				'`that` is missing: write the expression that is true when the goal is reached, such as `services.web.running == 2`.'
@@ -53,7 +64,8 @@ export class YamlFences {
 		if (within === undefined) this.mistakes.report(yaml.lineOf('within'), notADuration(String(yaml.get('within'))));
 		const check: Check = {
 			goal: this.markdown.renderInline(goal),
-			that: yaml.expression(yaml.get('that'), 'that'),
+			that: draw ? yaml.expression(conditionOf(draw), 'draw') : yaml.expression(yaml.get('that'), 'that'),
+			...(draw && { draw }),
 			else: (reasons as Record<string, unknown>[]).map((item, i) => this.note(item, i, yaml)),
 			withinMs: within ?? 0,
 			line
@@ -70,7 +82,7 @@ export class YamlFences {
 				wanted: yaml.expression(parts[1], 'progress')
 			};
 		}
-		const holds = yaml.get('holds') ?? false;
+		const holds = yaml.get('holds') ?? draw !== undefined;
 		if (typeof holds !== 'boolean') yaml.fail('holds', '`holds` must be true or false. The expression goes in `that`.');
 		if (holds && yaml.get('test') !== undefined)
 			yaml.fail('holds', "a goal with a `test` is only checked on a copy, so it can't have `holds`.");
@@ -113,34 +125,40 @@ export class YamlFences {
 		return { ...condition, say: this.markdown.renderInline(say), ...(kind && { kind }) };
 	}
 
-	/**
-	 * Parses a `predict` fence.
-	 * @param step the step as parsed so far
-	 */
-	predict(text: string, line: number, step: Step): Blocks['predict'] {
+	predict({ text, line, lesson, step }: Fence): Blocks['predict'] {
 		const yaml = new YamlBlock(text, line, PREDICT_KEYS, this.mistakes, this.definitions);
 		const ask = yaml.need('ask');
-		const rows = yaml.list('choices') ?? [];
-		if (rows.length < 2) this.mistakes.fail(line + 1, '`choices` must be a list of at least two answers.');
-		const choices = yaml
-			.node('choices')
-			.items()
-			.map((item) => this.choice(item, yaml));
-		if (choices.filter((c) => c.right).length !== 1)
-			this.mistakes.report(line + 1, 'mark exactly one choice as the right answer: start it with `[x]`.');
-		const reveal = this.reveal(yaml);
+		const render = (markdown: string): string => this.markdown.renderInline(markdown);
+		const pointing = yaml.get('point') === undefined ? undefined : readPointing(yaml, machinesOf(lesson), render);
+		const choices = pointing?.choices ?? this.choices(yaml);
+		// Pointing waits for its own event, so it needs no further condition.
+		const reveal = pointing && yaml.get('reveal') === undefined ? 'true' : this.reveal(yaml);
 		const after = yaml.get('after') === undefined ? 0 : parseDuration(String(yaml.get('after')));
 		if (after === undefined) return yaml.fail('after', notADuration(String(yaml.get('after'))));
 		if (reveal === -1 && choices.some(({ that }) => that !== undefined))
 			this.mistakes.fail(line + 1, 'a choice with `that` also needs a `reveal`, which says when the answer is known.');
 		return {
 			id: questionId(yaml, 'predict', step),
-			ask: this.markdown.renderInline(ask),
+			ask: render(ask),
 			choices,
-			...readOrder(yaml, rows),
+			...(pointing ? { order: 'fixed', point: pointing.point } : readOrder(yaml, yaml.list('choices')!)),
 			reveal,
 			afterMs: after
 		};
+	}
+
+	private choices(yaml: YamlBlock): Choice[] {
+		for (const key of POINTING_KEYS)
+			if (yaml.get(key) !== undefined) yaml.fail(key, `\`${key}\` is only for a prediction with \`point\`.`);
+		if ((yaml.list('choices') ?? []).length < 2)
+			this.mistakes.fail(yaml.line + 1, '`choices` must be a list of at least two answers.');
+		const choices = yaml
+			.node('choices')
+			.items()
+			.map((item) => this.choice(item, yaml));
+		if (choices.filter((c) => c.right).length !== 1)
+			this.mistakes.report(yaml.line + 1, 'mark exactly one choice as the right answer: start it with `[x]`.');
+		return choices;
 	}
 
 	private choice(item: YamlNode, yaml: YamlBlock): Choice {

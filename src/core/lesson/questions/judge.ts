@@ -13,14 +13,15 @@ export interface Judgement {
  * answer, so a run without that outcome means that the learner did something else.
  * @param choice the index of the learner's answer
  */
-export function judge({ choices }: Prediction, choice: number, { came }: PredictionResult): Judgement {
+export function judge({ choices, point }: Prediction, choice: number, { came }: PredictionResult): Judgement {
 	const happened = choices.filter((_, i) => came.includes(i));
-	const expected = happened.find(({ right }) => right);
+	// Pointing is decided by the simulation alone, which may draw lots.
+	const expected = point ? choices[came[0] ?? -1] : happened.find(({ right }) => right);
 	if (!expected) return { kind: 'other', outcome: happened[0] };
 	return { kind: came.includes(choice) ? 'right' : 'missed', outcome: expected };
 }
 
-/** Returns the result that the step's own commands lead to. */
+/** Returns the result that the step's own commands lead to. It has no choices if those depend on the seed. */
 export const expectedResult = ({ choices }: Prediction): PredictionResult => ({
-	came: [choices.findIndex(({ right }) => right)]
+	came: choices.flatMap(({ right }, index) => (right ? index : []))
 });

@@ -1,11 +1,14 @@
 import { holds } from '../expressions/evaluate.ts';
 import type { Prediction } from '../lesson-types.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
+import { pointedResult, type Observation, type PointedResult } from './pointed-result.ts';
 
 /** The actual outcome of a prediction question. */
-export interface PredictionResult {
+export interface PredictionResult extends Pick<PointedResult, 'reasons'> {
 	/** Indexes of the choices that came true. May be empty if the learner did something unexpected. */
 	came: number[];
+	/** For a prediction by pointing, the virtual time of its result. */
+	at?: number;
 }
 
 /**
@@ -21,8 +24,13 @@ export function isRevealed(
 	return typeof reveal === 'string' ? holds(reveal, now, before) : passed[reveal] === true;
 }
 
-/** Determines which of a prediction's choices came true. */
-export function resolvePrediction({ choices }: Prediction, now: Snapshot, before: Snapshot): PredictionResult {
+/** Determines which of a prediction's choices came true. Returns undefined if what it points at hasn't happened yet. */
+export function resolvePrediction({ choices, point }: Prediction, seen: Observation): PredictionResult | undefined {
+	const { now, before, view } = seen;
+	if (point) {
+		const result = pointedResult(point, seen);
+		return result && { ...result, at: view.now };
+	}
 	return { came: choices.flatMap(({ that, right }, i) => ((that ? holds(that, now, before) : right) ? [i] : [])) };
 }
 

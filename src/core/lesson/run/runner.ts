@@ -278,7 +278,12 @@ export class LessonRunner {
 		for (const that of awaited) if (isTrue(that, now, before)) step.results = [...(step.results ?? []), that];
 		predictions.forEach((one, i) => {
 			if (!step.verdicts[i] && isRevealed(one, passed, now, before) && this.hasWaited(`${step.id}/${i}`, one.afterMs))
-				step.verdicts[i] = resolvePrediction(one, now, before);
+				step.verdicts[i] = resolvePrediction(one, {
+					view: this.view,
+					now,
+					before,
+					isInStep: (seq) => this.evidence.isInStep(seq)
+				});
 		});
 		this.onChange();
 	}
@@ -347,9 +352,15 @@ export class LessonRunner {
 		this.lasting.set(step, lasting);
 		for (const index of lasting) {
 			const { lostAt = this.sim.now, noteKind: _noteKind, ...state } = step.checks[index]!;
-			const { passed, say, noteKind, waitsUntil } = results[index]!;
+			const { passed, say, noteKind, waitsUntil, counts } = results[index]!;
 			if (waitsUntil) this.hasWaited(`lost until ${waitsUntil}`, Math.max(1, waitsUntil - this.sim.now));
-			step.checks[index] = { ...state, say, ...(noteKind && { noteKind }), ...(!passed && { lostAt }) };
+			step.checks[index] = {
+				...state,
+				say,
+				...(counts && { counts }),
+				...(noteKind && { noteKind }),
+				...(!passed && { lostAt })
+			};
 		}
 	}
 

@@ -15,6 +15,8 @@ import { figureTexts, translateFigure } from './figure-texts.ts';
 const KEYS: Readonly<Record<string, readonly string[]>> = {
 	check: ['goal', 'else'],
 	predict: ['ask', 'choices'],
+	pointing: ['ask', 'because'],
+	'pointing with neither': ['ask', 'because', 'neither'],
 	quiz: ['ask', 'choices'],
 	figure: ['caption', 'rows'],
 	experiment: ['caption'],
@@ -59,9 +61,13 @@ const isTextList = (key: string): boolean => key === 'else' || key === 'choices'
 const yamlOf = ({ text }: Part): Record<string, unknown> =>
 	readYaml(quotePlaceholders(text), new Mistakes('').fail) as Record<string, unknown>;
 
-/** Like `kindOf`, but distinguishes the kinds of figures. */
-const exactKindOf = (part: Part): string =>
-	kindOf(part) === 'figure' ? figureKind(part.text, part.line, new Mistakes('')) : kindOf(part);
+/** Like `kindOf`, but distinguishes the kinds of figures and predictions. */
+function exactKindOf(part: Part): string {
+	const kind = kindOf(part);
+	if (kind === 'figure') return figureKind(part.text, part.line, new Mistakes(''));
+	const { point, neither } = kind === 'predict' ? yamlOf(part) : {};
+	return point === undefined ? kind : neither === undefined ? 'pointing' : 'pointing with neither';
+}
 
 /** Returns a part's translatable text, either as a string or as a subset of its YAML keys. */
 export function textsOf(part: Part): string | Record<string, unknown> {
@@ -105,7 +111,7 @@ export function translateFence(original: FencePart, own: FencePart, there: strin
 	const yaml = new YamlBlock(own.text, own.line, keys, mistakes);
 	const merged = yamlOf(original);
 	// Derive the order from the original choices, so that it's the same in all languages.
-	if (Array.isArray(merged['choices'])) merged['order'] ??= naturalOrder(merged['choices']);
+	if (keys.includes('choices') && Array.isArray(merged['choices'])) merged['order'] ??= naturalOrder(merged['choices']);
 	for (const key of keys) {
 		if (isTextList(key)) merged[key] = translateItems((merged[key] ?? []) as unknown[], yaml, key, there);
 		else if (typeof merged[key] === 'string') merged[key] = yaml.need(key, `translate it from ${there}`);

@@ -53,7 +53,7 @@ export interface PublishedPort {
 	service: string;
 	mode: 'ingress' | 'host';
 	/** The port's state on each machine, in the order of `rows`. Excludes computers outside the cluster. */
-	nodes: { machine: string; state: PortState; tasks: TaskMark[]; gate: FirewallGate | undefined }[];
+	nodes: ({ machine: string; state: PortState; tasks: TaskMark[] } & Pick<Stop, 'gate' | 'next'>)[];
 }
 
 export interface IngressRequest extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
@@ -108,6 +108,8 @@ export interface Stop {
 	count: number;
 	task?: TaskMark;
 	gate?: FirewallGate | undefined;
+	/** For a port of the routing mesh, the task that gets its next connection. */
+	next?: TaskMark | undefined;
 }
 
 /** Matches the client programs that are commonly used to send requests. */
@@ -151,6 +153,9 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	const isBypassHidden = !isPortWanted && hidesBypass(view);
 	const gated = isBypassHidden ? [] : machines;
 	const gates = new Map(published.map(({ port }) => [port, gatesOf(port, gated, view)]));
+	const byId = new Map(nodes.flatMap(({ tasks }) => tasks.map((task) => [task.id, task] as const)));
+	const nextAt = (port: Omit<PublishedPort, 'nodes'>, machine: string): TaskMark | undefined =>
+		stateOf(port, machine, view) === 'open' ? byId.get(view.machine(machine).turns.get(port.port) ?? '') : undefined;
 	const ports = published.map((port): PublishedPort => ({
 		...port,
 		nodes: nodes
@@ -159,6 +164,7 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 				machine,
 				state: stateOf(port, machine, view),
 				gate: gates.get(port.port)!.get(machine),
+				next: nextAt(port, machine),
 				tasks: tasks.filter((task) => task.service === port.service && isShown(task))
 			}))
 	}));
@@ -300,8 +306,8 @@ function stopAt(machine: string, name: string, rest: Partial<Stop>): Stop {
 }
 
 function portStage(port: number, published: readonly PublishedPort[]): IngressStage {
-	const stops = (published[0]?.nodes ?? []).map(({ machine }, i) =>
-		stopAt(machine, String(port), { isAbsent: !published.some(({ nodes }) => isOpen(nodes[i]!.state)) })
+	const stops = (published[0]?.nodes ?? []).map(({ machine, next }, i) =>
+		stopAt(machine, String(port), { next, isAbsent: !published.some(({ nodes }) => isOpen(nodes[i]!.state)) })
 	);
 	return { kind: 'port', name: '', port, rule: published[0]?.mode ?? '', isService: false, stops };
 }

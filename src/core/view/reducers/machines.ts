@@ -28,6 +28,8 @@ export interface MachineView {
 	hasLostPorts?: boolean;
 	/** The round-robin order of tasks in this machine's load balancer, by service ID. */
 	backends: Map<string, { service: string; port: number; tasks: string[] }>;
+	/** For each port of the routing mesh, the ID of the task that gets the next connection. */
+	turns: Map<number, string>;
 }
 
 export interface ContainerView {
@@ -62,7 +64,8 @@ export function newMachine(
 		containers: new Map(),
 		volumes: new Map(),
 		ports: [],
-		backends: new Map()
+		backends: new Map(),
+		turns: new Map()
 	};
 }
 

@@ -7,6 +7,8 @@ export interface RequestView {
 	at: number;
 	/** True if a `journey` trace event also reports this request. */
 	isFollowed: boolean;
+	/** True if it uses the connection of an earlier request. */
+	isKept: boolean;
 	client: string;
 	to: string;
 	address: string;
@@ -80,6 +82,7 @@ function newRequest(event: Extract<SeenEvent, { type: 'ingress.request' }>): Req
 		n: event.n,
 		at: event.t,
 		isFollowed: event.isFollowed !== undefined,
+		isKept: event.isKept !== undefined,
 		client: event.client,
 		to: event.to,
 		address: event.address,

@@ -6,7 +6,15 @@ export interface PageRequest {
 	method: 'GET' | 'POST';
 	/** URL-encoded form data for a POST request. */
 	body: string;
+	/**
+	 * 'kept' uses the open connection to the site, if there is one, and 'new' closes that first. Both keep theirs open.
+	 * Without this, the page gets a connection that's closed afterwards, as in recordings before version 5.
+	 */
+	connection?: 'kept' | 'new';
 }
+
+/** How long the browser keeps an idle connection open, in virtual ms. Real browsers and servers vary. */
+export const IDLE_CONNECTION_MS = 60_000;
 
 /** The reason why a page failed to load. */
 export type PageFailure =
@@ -22,6 +30,8 @@ export interface PageResult {
 	/** Load time in virtual milliseconds. */
 	ms: number;
 	failure?: PageFailure;
+	/** Set if the browser wanted to keep the page's connection. 'closed' means that the server has closed it. */
+	connection?: 'new' | 'reused' | 'closed';
 	/** True if the site requires HTTP Basic authentication. Pass the credentials in the URL of the next request. */
 	wantsLogin?: true;
 	/** The certificate problem that a real browser would warn about, if any. */

@@ -1,4 +1,5 @@
 import type { CookieJar } from '../../programs/http/cookies.ts';
+import type { KeptConnections } from '../../programs/http/kept-connections.ts';
 import { resolveUrl, type Url } from '../../programs/http/url.ts';
 import { base64 } from '../../formats/base64.ts';
 import { sendHttpRequest, type ClientResponse } from '../../formats/http/client.ts';
@@ -8,12 +9,12 @@ import { asJourney, journeyOf } from '../../sim/net/journey.ts';
 import type { Net } from '../../sim/net/net.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
-import { sleep, type Process } from '../../sim/process.ts';
+import { andThen, Deferred, sleep, type Process } from '../../sim/process.ts';
 import { verifyCertificate, startTls } from '../../formats/tls/tls.ts';
 import { mayBePublic } from '../../sim/net/uplink.ts';
 import { routerAddress } from '../cluster-shape.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
-import type { PageFailure, PageResult } from './page.ts';
+import { IDLE_CONNECTION_MS, type PageFailure, type PageResult } from './page.ts';
 import { memoized } from '../../sim/memo.ts';
 
 /** The same redirect limit as in Chromium. */
@@ -21,13 +22,30 @@ const REDIRECTS_MAX = 20;
 const USER_AGENT =
 	'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/137.0.0.0 Safari/537.36';
 
+/**
+ * How long a kept connection may stay silent before it counts as dead, in virtual ms. It stands in for TCP's own
+ * timeout, which isn't simulated.
+ */
+const SILENCE_MS = 10_000;
+
 const keyOf = memoized((port: number): string => `tcp/${port}`);
+
+export interface OpenConnection {
+	connection: Connection;
+	trust: ReturnType<typeof verifyCertificate>;
+	/** Set while the connection is waiting for another request. The timer closes it. */
+	idle?: { cancel(): void } | undefined;
+}
+
+type Answer = (ClientResponse & Pick<PageResult, 'distrust' | 'connection'>) | PageFailure;
 
 /** Per-user state and settings for loading a page. */
 export interface ClientOptions {
 	cookies: CookieJar;
 	/** Basic auth credentials ('name:password'), keyed by origin. */
 	logins?: ReadonlyMap<string, string>;
+	/** The connections that stay open between pages. Without them, each request has its own. */
+	kept?: KeptConnections<OpenConnection>;
 	/** Round-robin counter, used when a name resolves to several addresses. */
 	turn?: number;
 	/** Fallback resolver for hostnames that don't belong to a machine. */
@@ -81,10 +99,12 @@ export class WebClient {
 		const failed = (failure: PageFailure): PageResult => failedPage(url.text, failure, sim.now - started);
 		for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
 			const exchange = this.exchange(url, body, options);
+			// A kept connection that has died is a journey of its own, so that the diagram shows where each try has ended.
+			const reused = options.kept && (yield* asJourney(this.net, 'browser', url.text, this.reuse(url, body, options)));
 			const isVisitor = journeyOf(sim.trace)?.by === 'visitor';
-			const response = yield* isVisitor ? exchange : asJourney(this.net, 'browser', url.text, exchange);
+			const response = reused ?? (yield* isVisitor ? exchange : asJourney(this.net, 'browser', url.text, exchange));
 			if (typeof response === 'string') return failed(response);
-			const { status, headers, distrust } = response;
+			const { status, headers, distrust, connection } = response;
 			if (headerOf(headers, 'set-cookie') !== undefined)
 				for (const [name, value] of headers)
 					if (name.toLowerCase() === 'set-cookie') options.cookies.setCookie(value, url);
@@ -99,7 +119,8 @@ export class WebClient {
 					body: response.body,
 					ms: sim.now - started,
 					...(status === 401 && /^basic\b/i.test(headerOf(headers, 'www-authenticate') ?? '') && { wantsLogin: true }),
-					...(distrust && { distrust })
+					...(distrust && { distrust }),
+					...(connection && { connection })
 				};
 			}
 			if (status !== 307 && status !== 308) body = undefined;
@@ -108,12 +129,32 @@ export class WebClient {
 		return failed('redirects');
 	}
 
-	private *exchange(
-		url: Url,
-		form: string | undefined,
-		{ cookies, logins, machineOf, turn = 0 }: ClientOptions
-	): Process<(ClientResponse & Pick<PageResult, 'distrust'>) | PageFailure> {
+	/** Sends a request on the site's kept connection. Returns undefined if it needs a new one. */
+	private *reuse(url: Url, form: string | undefined, options: ClientOptions): Process<Answer | undefined> {
+		const open = options.kept!.take(url);
+		if (!open?.idle) return undefined;
+		open.idle.cancel();
+		if (open.connection.poll() !== '') return void open.connection.close();
+		const answered = new Deferred<Answer>();
+		const sending = this.net.sim.root.spawn(
+			andThen(
+				() => this.send(open, url, form, options),
+				(answer) => answered.resolve(answer)
+			),
+			{ name: 'browser' }
+		);
+		const answer = yield* answered.wait(SILENCE_MS);
+		if (typeof answer === 'object') return answer;
+		if (answer !== undefined) return answer === 'empty' ? undefined : answer;
+		sending.kill('SIGTERM');
+		// A form may only have been slow, so it isn't sent twice.
+		return form === undefined ? undefined : 'timeout';
+	}
+
+	/** Opens a connection, and sends a request on it. */
+	private *exchange(url: Url, form: string | undefined, options: ClientOptions): Process<Answer> {
 		const { net } = this;
+		const { machineOf, turn = 0 } = options;
 		if (url.scheme !== 'http' && url.scheme !== 'https') return 'no address';
 		const machine =
 			net.resolve(url.host).length > 1
@@ -125,34 +166,60 @@ export class WebClient {
 			yield* sleep(NO_ROUTE_MS);
 			return 'unreachable';
 		}
-		let connection: Connection | undefined;
+		let unused: Connection | undefined;
 		try {
-			connection = yield* net.connect(this.name, machine.name, keyOf(url.port));
-			let trust: ReturnType<typeof verifyCertificate> = 'trusted';
+			const connection = (unused = yield* net.connect(this.name, machine.name, keyOf(url.port)));
+			let trust: OpenConnection['trust'] = 'trusted';
 			if (url.scheme === 'https') {
 				const session = yield* startTls(connection, url.host, ['http/1.1']);
 				if (!session) return 'no tls';
 				trust = verifyCertificate(session.certificate, url.host, net.sim.wallMs);
 			}
-			const pairs = cookies.pairsFor(url);
-			const headers: Header[] = [
-				['Host', url.hostHeader],
-				['User-Agent', USER_AGENT],
-				['Accept', 'text/html,*/*;q=0.8']
-			];
-			const login = logins?.get(url.origin);
-			if (login !== undefined) headers.push(['Authorization', `Basic ${base64(login)}`]);
-			if (pairs.length > 0) headers.push(['Cookie', pairs.join('; ')]);
-			if (form !== undefined) headers.push(['Content-Type', 'application/x-www-form-urlencoded']);
-			const method = form === undefined ? 'GET' : 'POST';
-			const response = yield* sendHttpRequest(connection, { method, target: url.path, headers, body: form ?? '' });
-			if (typeof response === 'string') return response === 'short' ? 'reset' : 'empty';
-			return trust === 'trusted' ? response : { ...response, distrust: trust };
+			unused = undefined;
+			return yield* this.send({ connection, trust }, url, form, options);
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
 			return error.kind === 'no network' ? 'unreachable' : error.kind;
 		} finally {
-			connection?.close();
+			unused?.close();
+		}
+	}
+
+	/** Sends a request, and then keeps or closes its connection. */
+	private *send(
+		{ connection, trust, idle }: OpenConnection,
+		url: Url,
+		form: string | undefined,
+		{ cookies, logins, kept }: ClientOptions
+	): Process<Answer> {
+		const pairs = cookies.pairsFor(url);
+		const headers: Header[] = [
+			['Host', url.hostHeader],
+			['User-Agent', USER_AGENT],
+			['Accept', 'text/html,*/*;q=0.8']
+		];
+		const login = logins?.get(url.origin);
+		if (login !== undefined) headers.push(['Authorization', `Basic ${base64(login)}`]);
+		if (pairs.length > 0) headers.push(['Cookie', pairs.join('; ')]);
+		if (form !== undefined) headers.push(['Content-Type', 'application/x-www-form-urlencoded']);
+		const method = form === undefined ? 'GET' : 'POST';
+		let isKept = false;
+		try {
+			const response = yield* sendHttpRequest(connection, { method, target: url.path, headers, body: form ?? '' });
+			if (typeof response === 'string') return response === 'short' ? 'reset' : 'empty';
+			const answer = trust === 'trusted' ? response : { ...response, distrust: trust };
+			if (!kept) return answer;
+			isKept = !/close/i.test(headerOf(response.headers, 'connection') ?? '') && connection.poll() === '';
+			if (!isKept) return { ...answer, connection: 'closed' };
+			const open: OpenConnection = { connection, trust };
+			open.idle = this.net.sim.after(IDLE_CONNECTION_MS, () => {
+				open.idle = undefined;
+				connection.close();
+			});
+			kept.keep(url, open);
+			return { ...answer, connection: idle ? 'reused' : 'new' };
+		} finally {
+			if (!isKept) connection.close();
 		}
 	}
 }

@@ -49,6 +49,7 @@ const access = {
 export const ingress = {
 	access,
 	name: 'Ingress diagram',
+	pressPort: 'Press a port to send a request.',
 	noTask: 'no task',
 	noService: {
 		title: 'No published ports yet',
@@ -113,7 +114,7 @@ export const ingress = {
 		caption: 'Requests',
 		head: ['Request', 'Sent to', 'Answered by', 'Path', 'Port', 'Time'],
 		ports: 'Published ports',
-		portHead: ['Node', 'Port', 'Tasks'],
+		portHead: ['Node', 'Port', 'Tasks', 'Next in turn'],
 		answers: 'Requests per task',
 		answerHead: ['Task', 'Node', 'Answered'],
 		portState: {

@@ -55,6 +55,8 @@ export const replicas = {
 	/** Label before a stack's name. */
 	stack: 'Stack',
 	/** Shown after the replica count if the managers haven't yet detected that tasks have stopped. */
+	/** Follows a service's count while that includes tasks that have stopped unnoticed. */
+	asListed: 'at the last report',
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
 	counted: ({ counted, wanted }: ServiceBand): string =>
 		`docker service ls says ${counted}/${wanted}: it counts tasks on nodes that are down.`,

@@ -4,6 +4,9 @@ export const predictions = {
 		before: 'What do you think will happen?',
 		skip: 'Skip',
 		notScored: "This isn't scored.",
+		orPoint: 'You can also answer in the diagram.',
+		/** `choices` is HTML, joined with `or`. */
+		tie: (choices: string): string => `It could have been ${choices}, so each of them counts as right.`,
 		/** Labels for screen readers: `kept` if the learner has answered, and `question` if not. */
 		kept: 'Your prediction',
 		question: 'The question',
@@ -12,6 +15,7 @@ export const predictions = {
 		findOut: ' To find out, restart this step.',
 		/** The choice is HTML. */
 		youSaid: (choice: string): string => `You predicted “${choice}”.`,
+		or: ' or ',
 		stop: '.',
 		/** Labels in a lesson's list of missed predictions. */
 		review: { said: 'You said', happened: 'Result', why: 'Why' },

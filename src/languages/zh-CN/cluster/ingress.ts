@@ -24,6 +24,7 @@ const access: ClusterTexts['ingress']['access'] = {
 export const ingress: ClusterTexts['ingress'] = {
 	access,
 	name: '路由网格图',
+	pressPort: '点端口即可发送请求。',
 	noTask: '没有任务',
 	noService: { title: '还没有发布端口', text: '用 --publish 创建一个服务，就能在这里看到请求怎样到达它的任务。' },
 	noSwarm: { title: '还没有集群', text: '有了集群才有路由网格。执行 docker swarm init 可以创建一个集群。' },
@@ -98,7 +99,7 @@ export const ingress: ClusterTexts['ingress'] = {
 		caption: '请求',
 		head: ['请求', '发往', '响应的任务', '路径', '端口', '时间'],
 		ports: '发布的端口',
-		portHead: ['节点', '端口', '任务'],
+		portHead: ['节点', '端口', '任务', '下一个轮到'],
 		answers: '各任务响应的请求数',
 		answerHead: ['任务', '节点', '响应次数'],
 		portState: { open: '已发布', host: '开放，仅本节点', 'host-elsewhere': '只在其他节点开放', none: '关闭' }

@@ -41,6 +41,7 @@ export const replicas: ClusterTexts['replicas'] = {
 		return [`完成 ${slots.filter(({ state }) => state === 'complete').length}/${wanted}`];
 	},
 	stack: 'Stack',
+	asListed: '以最近一次上报为准',
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
 	counted: ({ counted, wanted }) => `docker service ls 显示 ${counted}/${wanted}，因为它把下线节点上的任务也算在内。`,
 	policies: ({ pace, logDriver }: ServiceBand): string[] => [

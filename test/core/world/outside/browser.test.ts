@@ -32,6 +32,54 @@ function browse(world: World, url: string, more: Partial<PageRequest> = {}): Pag
 	return result!;
 }
 
+describe("the browser's connection", () => {
+	function website(): { world: World; load: (more?: Partial<PageRequest>) => string } {
+		const world = newWorld();
+		run(world, 'docker service create --name web --replicas 4 -p 8080:80 nginx:alpine');
+		const load = (more: Partial<PageRequest> = { connection: 'kept' }): string => {
+			const { connection, failure } = browse(world, 'http://mgr1:8080/', more);
+			return failure ?? `${world.view.requests.at(-1)!.task} ${connection}`;
+		};
+		return { world, load };
+	}
+	const replicasIn = (loads: string[]): number => new Set(loads.map((one) => one.split(' ')[0])).size;
+
+	it('stays with one replica, until the learner asks for a new one or it has been idle for a minute', () => {
+		const { world, load } = website();
+		const reloads = [load(), load(), load(), load(), load()];
+		expect(replicasIn(reloads)).toBe(1);
+		expect(reloads.map((one) => one.split(' ')[1])).toEqual(['new', 'reused', 'reused', 'reused', 'reused']);
+		const second = load({ connection: 'new' });
+		world.sim.runUntil(world.sim.now + 59_000);
+		expect(load()).toBe(second.replace('new', 'reused'));
+		world.sim.runUntil(world.sim.now + 61_000);
+		const third = load();
+		expect([replicasIn([reloads[0]!, second, third]), third]).toEqual([3, expect.stringMatching(/new$/)]);
+	});
+
+	it.each([
+		['its replica is replaced', 'docker service update --force web'],
+		["its replica's machine loses power", 'fault power off wrk1; sleep 40']
+	])('is replaced when %s', (_name, command) => {
+		const { world, load } = website();
+		do load({ connection: 'new' });
+		while (world.view.requests.at(-1)!.node !== 'wrk1');
+		run(world, command);
+		expect(load()).toMatch(/^web\.\d new$/);
+	});
+
+	it('needs version 5 of the recording, while older ones still open a connection for each page', () => {
+		const { world, load } = website();
+		expect(replicasIn([load({}), load({}), load({}), load({})])).toBe(4);
+		expect(world.recording().version).toBe(1);
+		expect(replicasIn([load(), load()])).toBe(1);
+		const recording = readRecording(JSON.stringify(world.recording()));
+		const copy = new World(recording);
+		copy.sim.runUntil(recording.end);
+		expect([recording.version, copy.sim.trace.hash()]).toEqual([5, world.sim.trace.hash()]);
+	});
+});
+
 describe('the browser beside the cluster', () => {
 	it('shows the page of a service on any node, and appears as a separate client in the diagrams', () => {
 		const world = newWorld();

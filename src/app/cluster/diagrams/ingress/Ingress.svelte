@@ -10,7 +10,20 @@
 	import { shapesOf } from '../shapes.ts';
 	import IngressDiagram from './IngressDiagram.svelte';
 
-	let { source, now, speed, playing, form, narrow, language, machines, still, onpick, onmenu }: DiagramProps = $props();
+	let {
+		source,
+		now,
+		speed,
+		playing,
+		form,
+		narrow,
+		language,
+		machines,
+		still,
+		isAsked = false,
+		onpick,
+		onmenu
+	}: DiagramProps = $props();
 	/**
 	 * The request or port selected from the list. It's shown until the learner sends another request or starts another
 	 * lesson step.
@@ -30,7 +43,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressText(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressText(view, language, { isAsked })}>
 	{#snippet drawn(size)}
 		<IngressDiagram
 			{view}
@@ -39,6 +52,7 @@
 			{playing}
 			{size}
 			{language}
+			{isAsked}
 			still={size === 'peek' ? undefined : moment}
 			onfocus={onpick}
 			{onmenu}

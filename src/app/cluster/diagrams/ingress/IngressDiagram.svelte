@@ -11,27 +11,35 @@
 	import Empty from '../frame/Empty.svelte';
 	import Labels from '../glyphs/Labels.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
+	import { machineOwner, type Control } from '../play/controls.ts';
 	import { rowOf, type FrameRow } from '../rows/frame.ts';
 	import { subtitlesOf } from '../rows/row-head.ts';
 	import { RowSpace } from '../rows/row-space.svelte.ts';
 	import Row from '../rows/Row.svelte';
 	import Rows from '../rows/Rows.svelte';
 	import SmallTasks from '../rows/SmallTasks.svelte';
+	import type { PlacedStop } from './columns.ts';
 	import { ingressLayout } from './ingress-layout.ts';
 	import IngressChoice from './IngressChoice.svelte';
 	import IngressGate from './IngressGate.svelte';
 	import IngressRequest from './IngressRequest.svelte';
 	import IngressStop from './IngressStop.svelte';
+	import NextTurn from './NextTurn.svelte';
+	import VisitorsDial from './VisitorsDial.svelte';
 
 	interface Props extends DrawingProps<IngressViewModel> {
 		/** Called when the user selects another request or port. If undefined, the drop-down is hidden. */
 		onshow?: (key: string) => void;
+		/** True while a prediction is open, whose answer the diagram mustn't show. */
+		isAsked?: boolean;
 	}
 
 	/** The height of the drop-down with its margin, in px. It's higher for a finger. */
 	const CHOICE = { pointer: 32, finger: 52 };
+	/** The dial's height, and the least height of a diagram that has one, in px. */
+	const DIAL = { height: 42, from: 150 };
 
-	let { view, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
+	let { view, speed, playing, size, language, still, isAsked = false, onfocus, onmenu, onshow }: Props = $props();
 	const uid = $props.id();
 	// svelte-ignore state_referenced_locally
 	const space = new RowSpace(size, () => (still?.frames ?? [view]).map(({ replicas }) => replicas));
@@ -41,10 +49,47 @@
 	let hasChoice = $derived(
 		onshow !== undefined && !still && view.last.length + view.ports.length > 1 && !isStrip(size, space.available.height)
 	);
-	let reserved = $derived(hasChoice ? CHOICE[size === 'phone' ? 'finger' : 'pointer'] : 0);
-	let layout = $derived(ingressLayout(view, { ...space.box, texts, still, reserved }));
+	const { play } = space;
+	let dialled = $derived.by(() => {
+		if (!play?.offers('visitors') || space.available.height < DIAL.from) return undefined;
+		return (
+			view.ports.find(({ port }) => view.stages.some((stage) => stage.kind === 'port' && stage.port === port)) ??
+			view.ports[0]
+		)?.port;
+	});
+	/** The drop-down always has its room below the dial, so that the dial doesn't move at the first request. */
+	let below = $derived(
+		hasChoice || (dialled && !isStrip(size, space.available.height))
+			? CHOICE[size === 'phone' ? 'finger' : 'pointer']
+			: 0
+	);
+	let reserved = $derived(below + (dialled ? DIAL.height : 0));
+	let layout = $derived(
+		ingressLayout(view, { ...space.box, texts, still, reserved, canSend: play?.offers('request') ?? false })
+	);
 	let { flight } = $derived(layout.view);
 	let stops = $derived(groupBy(layout.stops, ({ stop }) => rowOf(layout.frame, stop.machine)?.key ?? ''));
+
+	let ports = $derived(play ? layout.stops.filter(({ kind }) => kind === 'port') : []);
+	const keyOf = ({ stop }: PlacedStop): string => `port ${stop.key.replace(/^\d+ /, '')}`;
+	let controls = $derived(
+		[...new Map(ports.map((port) => [keyOf(port), port]))].map(([key, { stop, x, y, width, height }]): Control => {
+			const move = { kind: 'request', machine: stop.machine, port: Number(stop.name) } as const;
+			return { key, move, owners: [machineOwner(stop.machine)], isAtRest: true, x, y, width, height };
+		})
+	);
+
+	/** Returns the port whose next turn is shown: the one that's pointed at, or else that of the learner's last request. */
+	function turnOf(control: string): { port: PlacedStop; task: PlacedStop } | undefined {
+		if (isAsked || still) return undefined;
+		const port =
+			ports.find((one) => keyOf(one) === control) ??
+			ports.find(({ stop }) => stop.isChosen && flight?.by === 'command');
+		const task =
+			port?.stop.next &&
+			layout.stops.find(({ stage, stop }) => stage === port.stage + 1 && stop.task?.id === port.stop.next!.id);
+		return port && task && { port, task };
+	}
 
 	function labelOf({ node: { mark } }: FrameRow): string {
 		const { labels = [], cards = [] } = view.access[mark.machine] ?? {};
@@ -69,47 +114,57 @@
 		{frame}
 		height={layout.height}
 		cluster={view.replicas}
+		{controls}
+		tasks={() => layout.stops.flatMap(({ stop, ...box }) => (stop.task ? { ...box, name: stop.task.name } : []))}
 		{texts}
 		{onfocus}
 		{onmenu}
 	>
-		<Patterns id={uid} />
-		<rect class="panel" x={panel.x} y={panel.y} width={panel.width} height={panel.height} rx="6" />
-		{@render stopsIn('')}
-		{#each frame.rows as row (row.key)}
-			{@const { machine } = row.node.mark}
-			<g role="group" aria-label={machine}>
-				<Row
-					{row}
-					head={frame.head}
-					subtitles={subtitlesOf(row.node, texts)}
-					label={labelOf(row)}
-					role="img"
-					emphasis={layout.dimmed.includes(machine) ? 'dim' : 'usual'}
-					{moves}
-					reduced={space.motion.reduced}
-				/>
-				{@render stopsIn(row.key)}
-			</g>
-		{/each}
-		<SmallTasks tasks={layout.small} {moves} />
-		<!-- The description and the marks' own labels say the same as these lines and words. -->
-		<g class="drawn" aria-hidden="true">
-			{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
-			{#each layout.traffic as { d, width, end, hasFailed }, i (i)}
-				<path class="traffic" class:failed={hasFailed} {d} stroke-width={width} />
-				{#if hasFailed}<path class="cross" d="M{end.x - 4} {end.y - 4}l8 8m0-8l-8 8" />{/if}
+		{#snippet children(control)}
+			{@const turn = turnOf(control)}
+			<Patterns id={uid} />
+			<rect class="panel" x={panel.x} y={panel.y} width={panel.width} height={panel.height} rx="6" />
+			{@render stopsIn('')}
+			{#each frame.rows as row (row.key)}
+				{@const { machine } = row.node.mark}
+				<g role="group" aria-label={machine}>
+					<Row
+						{row}
+						head={frame.head}
+						subtitles={subtitlesOf(row.node, texts)}
+						label={labelOf(row)}
+						role="img"
+						emphasis={layout.dimmed.includes(machine) ? 'dim' : 'usual'}
+						{moves}
+						reduced={space.motion.reduced}
+					/>
+					{@render stopsIn(row.key)}
+				</g>
 			{/each}
-			<Labels labels={[...panel.labels, ...panel.outcome, ...layout.labels, ...layout.reason]} />
-			{#if flight}<IngressRequest
-					{flight}
-					hops={layout.hops}
-					moment={still?.moments[still.index]}
-					moves={moves && (playing || still !== undefined)}
-				/>{/if}
-			{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
-		</g>
+			<SmallTasks tasks={layout.small} {moves} />
+			<!-- The description and the marks' own labels say the same as these lines and words. -->
+			<g class="drawn" aria-hidden="true">
+				{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
+				{#each layout.traffic as { d, width, end, hasFailed }, i (i)}
+					<path class="traffic" class:failed={hasFailed} {d} stroke-width={width} />
+					{#if hasFailed}<path class="cross" d="M{end.x - 4} {end.y - 4}l8 8m0-8l-8 8" />{/if}
+				{/each}
+				<Labels labels={[...panel.labels, ...panel.outcome, ...layout.labels, ...layout.reason]} />
+				{#if flight}<IngressRequest
+						{flight}
+						hops={layout.hops}
+						moment={still?.moments[still.index]}
+						moves={moves && (playing || still !== undefined)}
+					/>{/if}
+				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
+				{#if turn}<NextTurn {...turn} text={texts.play.next} />{/if}
+			</g>
+		{/snippet}
 		{#snippet overlay()}
+			{#if play && dialled}
+				{@const at = { ...panel, y: panel.y + panel.height - reserved, height: DIAL.height - 3 }}
+				<VisitorsDial port={dialled} {play} {at} width={frame.width} zoom={space.box.zoom} {texts} />
+			{/if}
 			{#if hasChoice && onshow}<IngressChoice {view} {language} {panel} zoom={space.box.zoom} {onshow} />{/if}
 		{/snippet}
 	</Rows>

@@ -79,6 +79,8 @@ export const STRONG = sans(11, 600);
 export const LINE = 13;
 const BOX = { height: 20, gap: 3, inset: 5, afterBar: 8, cell: 10 };
 const GATE = { height: 30, bar: 5, gap: 10 };
+/** The width of the box for curl with its status, without it, and as a dot. */
+const CURL_WIDTH = { all: 80, some: 40, none: BOX.cell };
 const MAX_ACROSS = 8;
 /** In a narrower diagram, a task's name matters more than a story's tag. */
 const TAGS_FROM = 400;
@@ -104,11 +106,12 @@ function gateLines({ chain, action, port }: FirewallGate, row: Box, form: Form, 
 /**
  * Returns the columns for `room` px. Tasks keep their names if at least the one on the request's path can.
  * @param first the least width of the first column
+ * @param canSend true if the ports can be pressed. The client's column then always has room for curl.
  */
 export function planColumns(
 	view: IngressViewModel,
 	frame: Frame,
-	{ room, first, texts }: { room: number; first: number; texts: IngressTexts }
+	{ room, first, texts, canSend }: { room: number; first: number; texts: IngressTexts; canSend: boolean }
 ): ColumnPlan {
 	const lines = linesIn(frame.rows[0]!);
 	const targets = new Set(view.traffic.map(({ to }) => to));
@@ -139,6 +142,7 @@ export function planColumns(
 					: BOX.cell;
 			};
 			const box = max(stops, widthOf) ?? 0;
+			const usual = canSend && stage.kind === 'client' ? CURL_WIDTH[form.words] : 0;
 			const hidden = fullest[i]! - across * lines;
 			const more = hidden > 0 && form.naming !== 'cell' ? widthIn(`+${hidden}`, NOTE) + BOX.gap : 0;
 			const words = stops.flatMap(({ gate }) => (gate ? gateLines(gate, frame.rows[0]!, form, texts) : []));
@@ -148,7 +152,7 @@ export function planColumns(
 				stops: new Map(grouped[i]),
 				box,
 				across,
-				width: Math.max(i === 0 ? first : 0, across * (box + BOX.gap) - BOX.gap + more),
+				width: Math.max(i === 0 ? first : 0, usual, across * (box + BOX.gap) - BOX.gap + more),
 				lead: stops.some((stop) => stop.gate) ? gate + (form.words === 'none' ? BOX.gap : GATE.gap) : 0,
 				hasCounts
 			};

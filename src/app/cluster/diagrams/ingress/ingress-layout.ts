@@ -41,22 +41,26 @@ export interface IngressLayout extends Extent, ReturnType<typeof placeLinks> {
 	dimmed: string[];
 }
 
-export interface IngressOptions extends Pick<FrameOptions, 'width' | 'height' | 'fills' | 'texts'> {
+export interface IngressOptions extends Pick<FrameOptions, 'width' | 'height' | 'fills' | 'aside' | 'texts'> {
 	still?: StillOf<IngressViewModel> | undefined;
-	/** The height to keep free at the bottom of the panel, for the drop-down. */
+	/** The height to keep free at the bottom of the panel, for the dial and the drop-down. */
 	reserved?: number;
+	/** True if the ports can be pressed. The client then always has its column, so that a request doesn't move them. */
+	canSend?: boolean;
 }
 
 /** `text` separates a block of text from its neighbours, and `wire` has room for the private network's wire. */
 const GAP = { text: 10, wire: 24, edge: 4, most: 130 };
 /** The share of the spare width that the other tasks may take beside a request. */
 const SMALL_SHARE = 0.5;
+const NO_CLIENT: IngressStage = { kind: 'client', name: '', port: 0, rule: '', isService: false, stops: [] };
 const HEADING = sans(11.5, 600);
 
 export function ingressLayout(present: IngressViewModel, options: IngressOptions): IngressLayout {
-	const { still, reserved = 0 } = options;
+	const { still, reserved = 0, canSend = false } = options;
 	const texts = options.texts.ingress;
-	const view = still ? storyView(still, options.texts) : present;
+	const shown = still ? storyView(still, options.texts) : present;
+	const view = canSend && shown.stages[0]?.kind === 'port' ? { ...shown, stages: [NO_CLIENT, ...shown.stages] } : shown;
 	const { flight, stages } = view;
 	const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 	const clusters = (still?.frames ?? [view]).map(({ replicas }) => replicas);
@@ -65,7 +69,7 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 
 	const { x: rowX, width: rowWidth } = frame.headings;
 	const left = rowX + frame.head.width + (rowWidth < 300 ? GAP.edge : GAP.text);
-	const { notes, plan, lead, spare: free } = fit(view, frame, rowX + rowWidth - GAP.edge - left, texts);
+	const { notes, plan, lead, spare: free } = fit(view, frame, rowX + rowWidth - GAP.edge - left, texts, canSend);
 	const { columns, form } = plan;
 
 	let spare = free;
@@ -96,6 +100,7 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const panel = placePanel(view, frame, {
 		texts,
 		reserved,
+		canSend,
 		namesClient: form.words === 'none',
 		namesGates: gates.some(({ labels }) => labels.length < 2),
 		namesRules: notes.near.width === 0
@@ -149,16 +154,22 @@ function fit(
 	view: IngressViewModel,
 	frame: Frame,
 	room: number,
-	texts: IngressTexts
+	texts: IngressTexts,
+	canSend: boolean
 ): { notes: NotePlan; plan: ColumnPlan; lead: number; spare: number } {
-	const clients = view.stages[0]?.kind === 'client' ? view.stages[0].stops : undefined;
+	const clients = view.stages[0]?.kind === 'client' && !canSend ? view.stages[0].stops : undefined;
 	const tries = notePlans(view, frame, texts).map((notes) => {
 		const near = notes.near.width && notes.near.width + GAP.text;
 		// A client whose row has no notes, such as the learner's laptop, shares their column.
 		const isShared = clients?.every(({ machine }) => !notes.near.lines.has(rowOf(frame, machine)!)) ?? false;
 		const lead = isShared ? 0 : near;
 		const own = room - lead - (notes.far.width && notes.far.width + GAP.wire);
-		const plan = planColumns(view, frame, { room: own, first: isShared ? near && near - GAP.edge : 0, texts });
+		const plan = planColumns(view, frame, {
+			room: own,
+			first: isShared ? near && near - GAP.edge : 0,
+			texts,
+			canSend
+		});
 		return { notes, plan, lead, spare: own - plan.width };
 	});
 	const bare = tries.at(-1)!;

@@ -18,8 +18,10 @@ export interface PlacedPanel extends Box {
 
 export interface PanelOptions {
 	texts: IngressTexts;
-	/** The height to keep free at the bottom, for the drop-down. */
+	/** The height to keep free at the bottom, for the dial and the drop-down. */
 	reserved: number;
+	/** True if pressing a port sends a request. */
+	canSend: boolean;
 	/** True if the rows have no room for the client's name, the gates' words, or the firewalls' rules. */
 	namesClient: boolean;
 	namesGates: boolean;
@@ -88,7 +90,7 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 		const { title, text } = replicas.inSwarm ? texts.noService : texts.noSwarm;
 		write([strong(title, 'ink')], pad / 4);
 		write([quiet(text)], pad / 2);
-	}
+	} else if (options.canSend) write([strong(texts.pressPort, 'ink')], pad / 4);
 
 	const hidden = replicas.nodeRows.length - frame.rows.length;
 	if (hidden > 0) write([quiet(texts.moreMachines(hidden))]);
@@ -104,7 +106,8 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 	});
 	for (let count = listed.length; count > 0; count--) {
 		const more = count < listed.length ? [quiet(`+${listed.length - count}`)] : [];
-		if (write([quiet(texts.table.ports), ...listed.slice(0, count), ...more], flight ? pad : pad / 4) > 0) break;
+		if (write([quiet(texts.table.ports), ...listed.slice(0, count), ...more], labels.length > 0 ? pad : pad / 4) > 0)
+			break;
 	}
 
 	const rules = Object.entries(options.namesRules ? view.access : {}).flatMap(([machine, { cards }]) =>

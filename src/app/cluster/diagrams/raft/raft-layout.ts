@@ -147,10 +147,12 @@ function titlesOf(scripts: readonly Script[], { now, texts }: RaftOptions): stri
 
 function headings({ headings: { y, height } }: Frame, columns: readonly [readonly string[], Stretch][]): Label[] {
 	const fontOf = (text: string): Font => (text.startsWith('$') ? mono(11, 500) : HEADING);
-	return columns.flatMap(([wordings, { x, width }]) => {
+	const labels = columns.flatMap(([wordings, { x, width }]) => {
 		const text = height > 0 && wordings.find((one) => widthIn(one, fontOf(one)) <= width);
 		return text ? labelAt(text, x, y + height / 2 - 1, fontOf(text), text.startsWith('$') ? 'ink' : 'quiet') : [];
 	});
+	// Two headings that almost touch would be read as one.
+	return labels.filter(({ x, width }, i) => i > 0 || x + width + 8 <= (labels[1]?.x ?? Infinity));
 }
 
 interface Remark {

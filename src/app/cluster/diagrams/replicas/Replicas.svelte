@@ -26,12 +26,15 @@
 		still,
 		recent,
 		isAsked,
+		hasTerminal = true,
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
 	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
 	function viewOf(cluster: ClusterView): ReplicasViewModel {
 		const model = replicasView(cluster, shapesOf(machines));
+		// What `docker service ls` says only confuses somebody who hasn't seen a command yet.
+		if (!hasTerminal) for (const service of model.services) service.counted = 0;
 		// Hide the images when showing a manager's view of the cluster, because managers don't track which images each node
 		// has.
 		const details =

@@ -15,6 +15,7 @@
 	import type { Box } from '../layout/boxes.ts';
 	import { IMAGES } from '../lazy.ts';
 	import type { Point } from '../motion.ts';
+	import { scaleControls } from '../play/controls.ts';
 	import { RowSpace } from '../rows/row-space.svelte.ts';
 	import Rows from '../rows/Rows.svelte';
 	import NodeRow from './NodeRow.svelte';
@@ -69,26 +70,39 @@
 	let details = $derived(IMAGES.loaded);
 	let images = $derived(view.images && details?.imagePlacer(view.images, texts));
 
+	/** Only the first service shows its minus and plus at rest. */
+	let scaled = $derived(
+		space.play?.offers('scale') ? view.services.find(({ mode }) => mode === 'replicated')?.id : undefined
+	);
+
 	/** The last layout's form. It only gets roomier again when the situation changes, so it doesn't flicker as tasks come and go. */
 	let last = { situation: '', form: 0 };
 	let layout = $derived.by(() => {
 		const shown = still && frames?.[still.index];
 		const scene = shown ?? present;
 		const scenes = shown ? frames!.filter((one) => one !== undefined) : [scene];
-		const { width, height } = space.box;
+		const { width, height, aside } = space.box;
 		const wants = view.services.map(({ id, wanted, running, update }) => [
 			id,
 			wanted,
 			running >= wanted,
 			update?.state
 		]);
-		const situation = still ? 'story' : [width, height, language, view.nodeRows.length, !images, wants].join();
+		const situation = still ? 'story' : [width, height, aside, language, view.nodeRows.length, !images, wants].join();
 		const fromForm = situation === last.situation && !still ? last.form : 0;
 		const clusters = shown ? still!.frames : undefined;
-		const placed = replicasLayout(scenes, { ...space.box, texts, images, fromForm, clusters })(scene);
+		const placed = replicasLayout(scenes, { ...space.box, texts, images, fromForm, clusters, scaled })(scene);
 		last = { situation, form: placed.form };
 		return placed;
 	});
+
+	let controls = $derived(
+		layout.panel.services.flatMap(({ band, buttons, x, y, width }) =>
+			scaled && band.mode === 'replicated'
+				? scaleControls(band.name, band.wanted, buttons ?? { x: x + width + 3, y: y - 2 }, buttons !== undefined)
+				: []
+		)
+	);
 
 	type Placed = TaskItem & Box & { group: string };
 	const tasks = inBatches(
@@ -142,6 +156,11 @@
 		frame={layout.frame}
 		height={layout.height}
 		cluster={view}
+		{controls}
+		tasks={() =>
+			layout.rows.flatMap((row) =>
+				row.tasks.flatMap((box) => (box.task.state === 'running' ? { ...box, name: box.task.name } : []))
+			)}
 		{texts}
 		{onfocus}
 		{onmenu}

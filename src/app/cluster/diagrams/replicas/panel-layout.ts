@@ -12,6 +12,7 @@ import type { TaskStyle } from '../glyphs/task-style.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Font, type Label } from '../layout/labels.ts';
 import type { Point } from '../motion.ts';
+import { BUTTON, SCALE_WIDTH } from '../play/controls.ts';
 import { DENSITIES } from './densities.ts';
 import type { Emphasis, Scene } from './scene.ts';
 import { seat, seated, taskItem, type TaskItem } from './seats.ts';
@@ -34,6 +35,8 @@ export interface PlacedService extends Box {
 	/** One cell for each replica, and one beside each version's name. Only the former have a `slot`. */
 	cells: (Box & { look: TaskStyle; slot?: string })[];
 	waiting: (TaskItem & Box)[];
+	/** The corner of the room for the service's minus and plus, if it has any. */
+	buttons: Point | undefined;
 }
 
 export interface PanelPlan extends Extent {
@@ -49,6 +52,8 @@ interface Detail {
 	gap: number;
 	/** The index of the waiting tasks' density. */
 	tasks: number;
+	/** The ID of the service whose cells leave room for its buttons. */
+	scaled?: string | undefined;
 }
 
 const DETAILS: readonly Detail[] = [
@@ -77,11 +82,14 @@ const CELLS = DENSITIES.findIndex(({ label }) => label === 'none');
 /** The settings that the scheduler's verdicts explain. */
 const PLACEMENT_KEYS = ['constraints', 'max_replicas_per_node', 'reservations'];
 
-/** Returns the most detailed panel that fits into `box`, or else the lowest. */
-export function planPanel(scenes: readonly Scene[], box: Box, texts: ClusterTexts): PanelPlan {
+/**
+ * Returns the most detailed panel that fits into `box`, or else the lowest.
+ * @param scaled the ID of the service that should have room for its minus and plus
+ */
+export function planPanel(scenes: readonly Scene[], box: Box, texts: ClusterTexts, scaled?: string): PanelPlan {
 	let plan: PanelPlan | undefined;
 	for (const detail of DETAILS) {
-		plan = planWith(detail, scenes, box, texts);
+		plan = planWith({ ...detail, scaled }, scenes, box, texts);
 		if (plan.height <= box.height) break;
 	}
 	return plan!;
@@ -113,7 +121,11 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 					return [
 						[
 							scene,
-							{ band, items, ...summary(band, name, scene, new Lines(inner.x, inner.width, top), detail, texts) }
+							{
+								band,
+								items,
+								...summary(asListed(band), name, scene, new Lines(inner.x, inner.width, top), detail, texts)
+							}
 						] as const
 					];
 				})
@@ -136,7 +148,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 			return (scene: Scene): PlacedService[] => {
 				const own = frames.get(scene);
 				if (!own) return [];
-				const { band, cells, items } = own;
+				const { band, cells, items, buttons } = own;
 				const labels = [...own.labels, ...notesOf(scene, band).labels];
 				const waiting = seated(items, seating, { x: inner.x + SWATCH, y: seatsY });
 				return [
@@ -149,6 +161,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 						emphasis: scene.emphasisOf(band.id),
 						labels,
 						cells,
+						buttons,
 						waiting
 					}
 				];
@@ -215,6 +228,13 @@ function head({ view }: Scene, lines: Lines, detail: Detail, { replicas: t }: Cl
 const lookOf = ({ running, isUpdated, version, state }: SlotCell): TaskStyle =>
 	running ? (isUpdated && version !== '' ? 'updated' : 'running') : state === 'complete' ? 'done' : 'ghost';
 
+/** Returns a service as the managers list it. The panel is theirs, so it doesn't know what they haven't noticed. */
+function asListed(band: ServiceBand): ServiceBand {
+	if (!band.isUnnoticed) return band;
+	const slots = band.slots.map((slot) => ({ ...slot, running: slot.state === 'running' }));
+	return { ...band, slots, running: slots.filter(({ running }) => running).length };
+}
+
 /** Lays out a service's name, its count, its cells and the progress of its update. */
 function summary(
 	band: ServiceBand,
@@ -223,12 +243,15 @@ function summary(
 	lines: Lines,
 	detail: Detail,
 	{ replicas: t }: ClusterTexts
-): Pick<PlacedService, 'labels' | 'cells'> & { bottom: number } {
+): Pick<PlacedService, 'labels' | 'cells' | 'buttons'> & { bottom: number } {
 	const px = detail.hasNotes ? 12 : 11;
 	const [nameFont, countFont] = [mono(px), sans(px, 600)];
 	const room = lines.width - SWATCH;
 	const spelledOut = detail.cells === 'below' && band.mode === 'replicated' ? [t.run(band)] : [];
-	const counts = [...spelledOut, ...t.counts(band)].slice(lines.width < LONG_COUNTS_FROM ? -1 : 0);
+	const doubt = band.isUnnoticed && !detail.hasNotes ? '?' : '';
+	const counts = [...spelledOut, ...t.counts(band)]
+		.slice(lines.width < LONG_COUNTS_FROM ? -1 : 0)
+		.map((one) => one + doubt);
 	const count = counts.find((one) => widthIn(name, nameFont) + 4 + widthIn(one, countFont) <= room) ?? counts.at(-1)!;
 	const countWidth = widthIn(count, countFont);
 	const isNameLong = widthIn(name, nameFont) + 4 + countWidth > room;
@@ -243,6 +266,12 @@ function summary(
 	const cells: PlacedService['cells'] = [];
 	const size = CELL[detail.cells];
 	const pitch = size + CELL.gap;
+	// The buttons come right below the name, so that they stay where they are while the cells multiply.
+	const buttons =
+		detail.cells === 'below' && detail.scaled === band.id ? { x: right - SCALE_WIDTH, y: lines.y + 1 } : undefined;
+	const isBesideButtons = buttons !== undefined && room >= SCALE_WIDTH + 4 * pitch;
+	const cellRoom = isBesideButtons ? room - SCALE_WIDTH - 4 : room;
+	if (buttons) lines.y += isBesideButtons ? (BUTTON - size) / 2 : BUTTON + 4;
 	const cellAt = (slot: SlotCell, at: Point): void =>
 		void cells.push({ ...at, width: size, height: size, look: lookOf(slot), slot: slot.key });
 	if (detail.cells === 'beside') {
@@ -253,18 +282,19 @@ function summary(
 		let from = lines.x + SWATCH;
 		const looks = groupBy(band.slots, lookOf);
 		for (const look of ['updated', 'running', 'done', 'ghost'] as const) {
-			const share = (room * (looks.get(look)?.length ?? 0)) / band.slots.length;
+			const share = (cellRoom * (looks.get(look)?.length ?? 0)) / band.slots.length;
 			if (share > 0) cells.push({ x: from, y: lines.y + 1, width: share, height: size, look });
 			from += share;
 		}
 		lines.y += pitch;
 	} else {
-		const perLine = Math.max(1, Math.floor((room + CELL.gap) / pitch));
+		const perLine = Math.max(1, Math.floor((cellRoom + CELL.gap) / pitch));
 		band.slots.forEach((slot, i) =>
 			cellAt(slot, { x: lines.x + SWATCH + (i % perLine) * pitch, y: lines.y + 1 + Math.floor(i / perLine) * pitch })
 		);
 		lines.y += Math.ceil(band.slots.length / perLine) * pitch;
 	}
+	if (buttons) lines.y = Math.max(lines.y, buttons.y + BUTTON + 2);
 
 	if (band.update && detail.hasNotes) {
 		const isPaused = band.update.state.endsWith('paused');
@@ -293,7 +323,7 @@ function summary(
 			});
 		}
 	}
-	return { labels: lines.labels, cells, bottom: lines.y };
+	return { labels: lines.labels, cells, buttons, bottom: lines.y };
 }
 
 /** Returns what keeps a service from running, unless the rows say so. */
@@ -312,6 +342,8 @@ function problemsOf(
 	const miscounts = band.counted && !isStill ? [t.counted(band)] : [];
 	return [
 		...(isAsked ? [] : settings).map((setting): [string, Font] => [settingText(setting), mono(11, 500)]),
-		...[...(isAsked ? [] : reasons), ...miscounts].map((text): [string, Font] => [text, sans(11)])
+		...[...(band.isUnnoticed ? [t.asListed] : []), ...(isAsked ? [] : reasons), ...miscounts].map(
+			(text): [string, Font] => [text, sans(11)]
+		)
 	];
 }

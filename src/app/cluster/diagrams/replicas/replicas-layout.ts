@@ -23,6 +23,8 @@ export interface ReplicasLayout extends Extent {
 
 export interface LayoutOptions extends FrameOptions {
 	images?: ImagePlacer | undefined;
+	/** The ID of the service that should have room for its minus and plus. */
+	scaled?: string | undefined;
 	/** The index of the roomiest density to try. */
 	fromForm?: number;
 	/** All frames of a story, if other views show some of them. The rows have room for those, too. */
@@ -62,7 +64,7 @@ export function replicasLayout(scenes: readonly Scene[], options: LayoutOptions)
 	// The registries take their room from the panel, so that no row moves for them.
 	const registries = images?.registries(box.width) ?? [];
 	const below = sum(registries, (one) => one.height + box.y);
-	const panel = planPanel(scenes, { ...box, height: panelRoom - below }, texts);
+	const panel = planPanel(scenes, { ...box, height: panelRoom - below }, texts, options.scaled);
 	const total = Math.max(box.height - below, panel.height);
 	const placedRegistries = registries.map((one, i) => {
 		const above = sum(registries.slice(0, i), ({ height }) => height + box.y);

@@ -1,6 +1,6 @@
 <!--
-	@component The drawing that Replicas, Raft and Ingress share. It has the lines of a split and the visitors, and the view
-	draws the rest.
+	@component The drawing that Replicas, Raft and Ingress share. It has the lines of a split, the visitors, the controls and
+	the margin, and the view draws the rest.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
@@ -8,7 +8,13 @@
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
-	import type { Frame } from './frame.ts';
+	import type { Box } from '../layout/boxes.ts';
+	import CommandTip from '../play/CommandTip.svelte';
+	import { rowControls, type Control } from '../play/controls.ts';
+	import Controls from '../play/Controls.svelte';
+	import Margin from '../play/Margin.svelte';
+	import { Pointed } from '../play/pointing.svelte.ts';
+	import type { Frame, FrameRow } from './frame.ts';
 	import type { RowSpace } from './row-space.svelte.ts';
 	import SplitLine from './SplitLine.svelte';
 	import Visitors from './Visitors.svelte';
@@ -23,7 +29,12 @@
 		height?: number;
 		cluster: ReplicasViewModel;
 		texts: ClusterTexts;
-		children: Snippet;
+		/** The view's own controls. */
+		controls?: readonly Control[];
+		/** Returns the tasks that the view has drawn, for a prediction about a replica. */
+		tasks?: () => (Box & { name: string })[];
+		/** Gets the key of the control that's pointed at, or ''. */
+		children: Snippet<[control: string]>;
 		/** HTML to put on top of the drawing. */
 		overlay?: Snippet;
 	}
@@ -36,14 +47,25 @@
 		height = 0,
 		cluster,
 		texts,
+		controls: own = [],
+		tasks = () => [],
 		onfocus,
 		onmenu,
 		children,
 		overlay
 	}: Props = $props();
+	let { play } = $derived(space);
+	const tip = $props.id();
+	const pointed = new Pointed();
+	const isFeatured = ({ node }: FrameRow): boolean => play!.showsSwitches ?? (view === 'raft' && node.mark.leader);
+	let controls = $derived(
+		play ? [...own, ...rowControls(frame, isFeatured)].filter(({ move }) => play.offers(move.kind)) : []
+	);
+	let control = $derived(controls.find(({ key }) => key === pointed.control));
+	let margin = $derived(play?.margin);
 </script>
 
-<div class="rows {view}" use:space.available.observe use:space.motion.observe>
+<div class="rows {view}" use:space.available.observe use:space.motion.observe {@attach play && pointed.watch}>
 	<Drawing
 		name={texts[view].name}
 		{sentence}
@@ -55,8 +77,31 @@
 		{onmenu}
 	>
 		{#each frame.splits as split (split.side)}<SplitLine {split} seq={cluster.splitSeq} {texts} />{/each}
-		{@render children()}
+		{@render children(pointed.control)}
+		{#if play}<Controls {controls} {frame} {play} {pointed} {tip} {texts} />{/if}
+		{#if margin}
+			<Margin
+				{margin}
+				{frame}
+				tasks={margin.replicas.size > 0 ? tasks() : []}
+				{texts}
+				onchoose={(index) => play!.choose?.(index)}
+			/>
+		{/if}
 	</Drawing>
+	{#if play && control}
+		<CommandTip
+			id={tip}
+			move={control.move}
+			{play}
+			at={control}
+			width={frame.width}
+			zoom={space.box.zoom}
+			isWaiting={pointed.isFirstTouch}
+			ran={pointed.ran}
+			{texts}
+		/>
+	{/if}
 	{@render overlay?.()}
 	<Visitors view={cluster} space={space.available.width} {texts} {onfocus} {onmenu} />
 </div>

@@ -14,6 +14,8 @@ export interface Frame extends Extent {
 	panelRoom: number;
 	/** The line above the rows, for headings. Its height is 0 if the rows need the room. */
 	headings: Box;
+	/** The room on the right for a lesson's questions and goals. Its width is 0 if there's none. */
+	margin: { x: number; width: number };
 	/** From top to bottom. All have the same size. */
 	rows: FrameRow[];
 	head: RowHead;
@@ -42,6 +44,8 @@ export interface FrameOptions extends Extent {
 	texts: ClusterTexts;
 	/** True if the rows should grow to fill the height. */
 	fills?: boolean;
+	/** The width to keep free on the right. Rows that stand side by side don't. */
+	aside?: number;
 	/** A least height for the rows. It can move the machines, so it's only for content that fits in no other way. */
 	least?: number;
 	/**
@@ -92,7 +96,8 @@ export function framesFor(
 	const columns = Math.max(1, Math.min(mostColumns, Math.ceil(slots.length / fitting)));
 	const perColumn = Math.max(1, Math.ceil(slots.length / columns));
 	const gutter = columns > 1 ? BUS.gap : clamp(width * GUTTER.share, GUTTER);
-	const rowWidth = Math.floor(across / columns) - gutter;
+	const aside = columns > 1 ? 0 : (options.aside ?? 0);
+	const rowWidth = Math.floor(across / columns) - gutter - (aside && aside + margin.x);
 
 	const hasHeadings = columns === 1 && (down - HEADINGS) / perColumn >= ROW.tight;
 	const top = hasHeadings ? HEADINGS : columns > 1 ? BUS.top : 0;
@@ -113,6 +118,7 @@ export function framesFor(
 			panel: { ...margin, width: panelWidth, height: total },
 			panelRoom: Math.max(total, height),
 			headings: { x: left + gutter, y: margin.y, width: rowWidth, height: hasHeadings ? HEADINGS : 0 },
+			margin: { x: width - margin.x - aside, width: aside },
 			rows: [],
 			head,
 			splits: [],

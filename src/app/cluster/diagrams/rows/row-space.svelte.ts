@@ -5,6 +5,8 @@ import type { DiagramSize } from '../diagram-props.ts';
 import { MotionState } from '../frame/motion-state.svelte.ts';
 import { availableSpace, type AvailableSpace } from '../frame/size.svelte.ts';
 import type { Extent } from '../layout/boxes.ts';
+import { marginWidth } from '../play/margin-layout.ts';
+import { usePlay } from '../play/play.ts';
 import { zoomFor } from './frame.ts';
 import { VISITORS_HEIGHT } from './visitors.ts';
 
@@ -18,6 +20,7 @@ const DEFAULTS: Readonly<Record<DiagramSize, Extent>> = {
 export class RowSpace {
 	readonly available: AvailableSpace;
 	readonly motion = new MotionState();
+	readonly play = usePlay();
 	private isMounted = $state(false);
 
 	/** @param clusters returns all frames of a story, or only the present */
@@ -32,12 +35,20 @@ export class RowSpace {
 	private readonly sites = $derived.by(() => max(this.clusters(), ({ visitors }) => visitors.length) ?? 0);
 	private readonly rows = $derived.by(() => max(this.clusters(), ({ nodeRows }) => nodeRows.length) ?? 0);
 
+	private readonly hasMargin = $derived(this.play?.margin !== undefined);
+
 	/** The size to lay out for, without the visitors' lines. The drawing is then enlarged by `zoom`. */
-	readonly box = $derived.by((): Extent & { zoom: number; fills: boolean } => {
+	readonly box = $derived.by((): Extent & { zoom: number; fills: boolean; aside: number } => {
 		const { width, isStage } = this.available;
 		const height = this.available.height - this.sites * VISITORS_HEIGHT;
 		const zoom = isStage ? zoomFor({ width, height }, this.rows) : 1;
-		return { width: width / zoom, height: height / zoom, zoom, fills: isStage };
+		return {
+			width: width / zoom,
+			height: height / zoom,
+			zoom,
+			fills: isStage,
+			aside: this.hasMargin ? marginWidth(width / zoom) : 0
+		};
 	});
 
 	/** Returns true if changes should be animated. Nothing moves while a view appears. */

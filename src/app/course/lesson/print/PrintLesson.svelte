@@ -3,6 +3,7 @@
 	and its final diagram. Answers and link URLs are listed at the end.
 -->
 <script lang="ts">
+	import { printedAnswer } from '../../../../core/lesson/questions/printed-answer.ts';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 	import ProgressCell from '../../../ui/icons/ProgressCell.svelte';
@@ -31,10 +32,9 @@
 			)
 		}));
 		const answers = lesson.steps.flatMap((step, i) =>
-			step.blocks.flatMap((block) => {
-				const right = 'choices' in block ? block.choices.find((choice) => choice.right) : undefined;
-				return 'choices' in block && right ? [{ number: i + 1, ask: block.ask, right }] : [];
-			})
+			step.blocks.flatMap((block) =>
+				'choices' in block ? [{ number: i + 1, ask: block.ask, right: printedAnswer(block.choices) }] : []
+			)
 		);
 		return { intro: numberLinks(lesson.intro, targets), steps, answers, targets };
 	});

@@ -7,7 +7,7 @@
 	import { tick, untrack } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useApp } from '../../../state/app-state.svelte.ts';
-	import { isResultRevealed, verdictOf } from '../../../state/step-activity.ts';
+	import { isResultRevealed, savePrediction, verdictOf } from '../../../state/step-activity.ts';
 	import Options from './Options.svelte';
 	import { withStop } from './result-text.ts';
 	import { bringIntoView } from '../scrolling.ts';
@@ -31,12 +31,14 @@
 	let judgement = $derived(verdict && judge(block, answer?.choice ?? -1, verdict));
 	let outcome = $derived(judgement?.outcome);
 	let kind = $derived(said && judgement?.kind);
+	/** The choices that all count, because the learner couldn't know which of them the simulation would draw. */
+	let tied = $derived(block.point && verdict && verdict.came.length > 1 ? verdict.came : []);
 	let title = $derived(said ? t.kept : t.question);
 	let box: HTMLElement;
 
 	/** Saves the answer. Moves focus to the answer's summary, because the focused button is removed. */
 	async function saveAnswer(choice: number): Promise<void> {
-		session.notes.answers[key] = { choice, sure: 'fairly', at: session.facts.past.events.at(-1)?.seq ?? 0 };
+		savePrediction(session, step, block, choice);
 		await tick();
 		box.querySelector<HTMLElement>('.kept')?.focus({ preventScroll: true });
 	}
@@ -62,7 +64,9 @@
 			<h2>{@html tiePunctuation(ask)}</h2>
 			<Options label={t.before} {choices} {order} pick={(choice) => void saveAnswer(choice)} />
 			<p class="pass">
-				{t.notScored}<button class="button ghost small" onclick={() => void saveAnswer(-1)}>{t.skip}</button>
+				{block.point ? t.orPoint : t.notScored}<button class="button ghost small" onclick={() => void saveAnswer(-1)}
+					>{t.skip}</button
+				>
 			</p>
 		</section>
 	{:else}
@@ -72,13 +76,14 @@
 				{#if outcome}
 					<strong class="outcome">{@html tiePunctuation(withStop(outcome.html, t.stop))}</strong>
 				{/if}
-				{#if kind === 'right'}
+				{#if kind === 'right' && (said === outcome || !block.point)}
 					<span class="verdict">{t.right}</span>
 				{:else if said}
 					{@html tiePunctuation(t.youSaid(said.html))}
 				{:else if !outcome}
 					{t.skipped}
 				{/if}
+				{#if tied.length > 0}{@html tiePunctuation(t.tie(tied.map((index) => choices[index]!.html).join(t.or)))}{/if}
 				{#if outcome}{@html tiePunctuation(outcome.because)}{/if}
 				{#if kind === 'other'}{t.notJudged}{outcome ? '' : t.findOut}{/if}
 			</p>

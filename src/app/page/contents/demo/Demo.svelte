@@ -1,16 +1,16 @@
 <!--
 	@component The start page's tour: a short film in which the visitor can pull the plug on two machines. It begins as a
 	still, loads once it's visible and the page is idle, and pauses while it's off screen. With reduced motion, it only
-	goes on when the visitor presses its button.
+	goes on when the visitor presses its button. Touching the picture replaces the film with a live swarm.
 -->
 <script lang="ts">
-	import { untrack } from 'svelte';
+	import { tick, untrack } from 'svelte';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { loadData } from '../../../catalog/site-index.ts';
 	import { stillFile, type TourStill } from './still.ts';
 	import { DEMO_TEXTS } from './texts.ts';
-	import { LIVE, Tour } from './tour.svelte.ts';
+	import { LIVE, Tour, TOY } from './tour.svelte.ts';
 
 	/** `lesson` is the ID of the lesson to offer next to the tour's button. */
 	let { lesson }: { lesson: string | undefined } = $props();
@@ -29,6 +29,10 @@
 	let isInView = $state(false);
 	let visibility = $state<DocumentVisibilityState>();
 	let isSeen = $derived(isInView && visibility === 'visible');
+	/** Set once the visitor has touched the picture, with the machine that was hit. */
+	let touched = $state.raw<{ machine: string | undefined; byKey: boolean }>();
+	let isLive = $state(false);
+	let picture: HTMLElement;
 	let still = $state.raw<TourStill>();
 	let plug = $derived(player ? player.hold?.choices[0] : t.pull);
 	let isLast = $derived(player !== undefined && player.index === player.film.shots.length - 1);
@@ -53,7 +57,7 @@
 
 	$effect(() => void (isDue && tour.load(settings.language)));
 	$effect(() => {
-		const isNowSeen = isSeen;
+		const isNowSeen = isSeen && !touched;
 		untrack(() => tour.setSeen(isNowSeen));
 	});
 	$effect(() => () => tour.close());
@@ -66,7 +70,27 @@
 		return () => observer.disconnect();
 	}
 
+	function touch({ clientX, clientY, detail }: MouseEvent): void {
+		const hit = [...picture.querySelectorAll<SVGElement>('.node[data-machine]')].find((row) => {
+			const { left, right, top, bottom } = row.getBoundingClientRect();
+			return clientX > left && clientX < right && clientY > top && clientY < bottom;
+		});
+		touched = { machine: detail > 0 ? hit?.dataset['machine'] : undefined, byKey: detail === 0 };
+	}
+
+	async function goLive(): Promise<void> {
+		isLive = true;
+		await tick();
+		// The button that had the focus is gone.
+		if (touched?.byKey) picture.querySelector<HTMLElement>('[role=switch], [role=toolbar]')?.focus();
+	}
+
 	function press(): void {
+		if (touched) {
+			touched = undefined;
+			isLive = false;
+			return;
+		}
 		isDue = true;
 		void tour.load(settings.language);
 		tour.press();
@@ -83,11 +107,15 @@
 	data-shot={player?.index}
 	data-playing={player?.isPlaying ?? false}
 	onfocusin={() => (isUsed = true)}
-	onkeydown={(event) => player && LIVE.loaded!.handleFilmKey(event, player)}
+	onkeydown={(event) => player && !touched && LIVE.loaded!.handleFilmKey(event, player)}
 	{@attach watch}
 >
-	<div class="picture">
-		{#if player}
+	<div class="picture" class:live={isLive} aria-busy={touched && !isLive} bind:this={picture}>
+		{#if touched && TOY.current}
+			<TOY.current.default first={touched.machine} {isSeen} onready={() => void goLive()} />
+		{/if}
+		{#if isLive}<!-- The live swarm has the picture to itself. -->
+		{:else if player}
 			{@const { Screen } = LIVE.loaded!}
 			<Screen
 				scene={player.scene}
@@ -102,15 +130,24 @@
 			{@html still.styles}
 			{#each Object.entries(still.screens) as [form, html] (form)}<div class="still {form}">{@html html}</div>{/each}
 		{/if}
+		{#if !isLive}
+			<button class="touch" class:whole={!settings.asText} onclick={touch}
+				><span class:visually-hidden={!settings.asText && player && player.shot.diagram !== 'replicas'}
+					>{touched ? t.toy.starting : t.toy.invite}</span
+				></button
+			>
+		{/if}
 	</div>
 	<div class="actions">
-		<button class="button" class:primary={plug} onclick={press}>
-			<Icon name={plug ? 'power' : isLast ? 'again' : 'chevron-right'} />{plug ?? (isLast ? t.again : t.next)}
+		<button class="button" class:primary={plug && !touched} onclick={press}>
+			{#if touched}<Icon name="chevron-left" />{t.toy.back}
+			{:else}<Icon name={plug ? 'power' : isLast ? 'again' : 'chevron-right'} />{plug ??
+					(isLast ? t.again : t.next)}{/if}
 		</button>
-		{#if lesson}<a class="button" class:primary={isLast} href="#/lesson/{lesson}">{t.firstLesson}</a>{/if}
+		{#if lesson}<a class="button" class:primary={isLast || touched} href="#/lesson/{lesson}">{t.firstLesson}</a>{/if}
 	</div>
-	<div class="controls">
-		{#if player}
+	<div class="controls" hidden={isLive}>
+		{#if player && !isLive}
 			{@const { Controls } = LIVE.loaded!}
 			<Controls {player} />
 		{/if}
@@ -119,6 +156,8 @@
 
 <style>
 	figure {
+		--picture: 24.5rem;
+		--controls: calc(max(var(--hit), 2.75rem) + 0.5rem + 1px);
 		--caption-size: 1.0625rem;
 
 		container: tour / inline-size;
@@ -132,9 +171,35 @@
 
 	/* Fixed heights prevent a layout shift when the still or the film loads. Keep still.ts in sync. */
 	.picture {
-		height: 24.5rem;
+		position: relative;
+		height: var(--picture);
 		background: var(--paper);
 		font-size: 0.8125rem;
+	}
+
+	/* The live swarm also gets the room of the film's controls, so the page doesn't shift. */
+	.live {
+		height: calc(var(--picture) + var(--controls));
+	}
+
+	.touch {
+		position: absolute;
+		inset: 0 0 auto auto;
+		display: flex;
+		align-items: start;
+		justify-content: end;
+		padding: 0.25rem 0.875rem;
+		outline-offset: -3px;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+	}
+
+	.whole {
+		inset: 0;
+	}
+
+	[aria-busy='true'] .touch {
+		cursor: progress;
 	}
 
 	.still {
@@ -166,7 +231,11 @@
 
 	.controls {
 		display: grid;
-		min-height: calc(max(var(--hit), 2.75rem) + 0.5rem + 1px);
+		min-height: var(--controls);
+	}
+
+	.controls[hidden] {
+		display: none;
 	}
 
 	@container tour (width < 798px) {
@@ -180,8 +249,9 @@
 	}
 
 	@container tour (width < 576px) {
+		.picture,
 		.controls {
-			min-height: calc(2 * var(--hit) + 0.5rem + 1px);
+			--controls: calc(2 * var(--hit) + 0.5rem + 1px);
 		}
 	}
 
@@ -198,8 +268,7 @@
 	@container tour (width < 480px) {
 		.picture {
 			--caption-size: 0.9375rem;
-
-			height: 22.25rem;
+			--picture: 22.25rem;
 		}
 	}
 

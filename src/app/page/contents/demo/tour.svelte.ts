@@ -6,6 +6,8 @@ import { loadData } from '../../../catalog/site-index.ts';
 import { filmFile } from './still.ts';
 
 export const LIVE = new Lazy(() => import('./live-tour.ts'));
+/** The live swarm, which is only loaded once the visitor has touched the picture. */
+export const TOY = new Lazy(() => import('./Toy.svelte'));
 
 /** Downloads all that the tour needs, and returns a function that creates its player. */
 async function download(language: Language): Promise<() => Player> {

@@ -1,0 +1,51 @@
+// What the rows need from their page to be played with. Films, figures and printouts don't provide it.
+import { getContext, setContext } from 'svelte';
+import type { GoalShape } from '../../../../core/lesson/lesson-types.ts';
+import type { Move } from '../../../../core/view/move.ts';
+import type { Tone } from '../layout/labels.ts';
+
+/** What a move would type, and where. `obstacle` says why it can't be typed now. */
+export interface Preview {
+	command: string;
+	machine?: string | undefined;
+	obstacle?: string;
+}
+
+/** A choice of a prediction, or what the simulation says about it. `isRight` is undefined until it has decided. */
+export type Pointer =
+	| { is: 'choice'; index: number; label: string; name: string }
+	| { is: 'words'; wordings: string[]; tone: Tone; isGuess: boolean; isRight: boolean | undefined };
+
+export interface DrawnShape extends GoalShape {
+	present: number;
+}
+
+/** What a lesson's step puts beside the rows. */
+export interface Margin {
+	heading: string;
+	/** By machine. */
+	pointers: ReadonlyMap<string, Pointer>;
+	/** The replicas that can be chosen, by name. */
+	replicas: ReadonlyMap<string, number>;
+	shapes: readonly DrawnShape[];
+}
+
+export interface Play {
+	offers(kind: Move['kind']): boolean;
+	/** Undefined on a page without terminals. */
+	preview?(move: Move): Preview;
+	make(move: Move): void;
+	/** True if every power switch is visible at rest. */
+	readonly showsSwitches?: boolean;
+	/** The number of visitors that a port gets in a second. */
+	visitorsAt?(port: number): number;
+	/** Set throughout a step that has anything for the margin, so that the rows keep their width. */
+	readonly margin?: Margin | undefined;
+	choose?(index: number): void;
+}
+
+const PLAY = Symbol();
+
+/** Must be called during component initialisation, like `usePlay`. */
+export const providePlay = (play: Play): void => void setContext(PLAY, play);
+export const usePlay = (): Play | undefined => getContext<Play | undefined>(PLAY);

@@ -1,0 +1,127 @@
+import { answerKey } from '../../../classroom/progress/progress.ts';
+import type { Prediction } from '../../../core/lesson/lesson-types.ts';
+import type { Move } from '../../../core/view/move.ts';
+import type { ClusterTexts } from '../../../languages/en/cluster.ts';
+import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { useApp } from '../../state/app-state.svelte.ts';
+import { savePrediction, verdictOf } from '../../state/step-activity.ts';
+import type { Margin, Play, Preview } from '../diagrams/play/play.ts';
+import { useOfferedTerminals } from '../faults/offered-terminals.ts';
+import { isBusy } from '../faults/task-commands.ts';
+import { typeCommand } from '../faults/type-command.ts';
+import { commandOf, faultOf, typistFor } from './move-command.ts';
+import { EMPTY_MARGIN, questionMargin, shapesOf, usesMargin, type Asked } from './step-margin.ts';
+
+/** How long a prediction's reasons stay if a goal is waiting to be drawn, in virtual ms. */
+const REASONS_MS = 12_000;
+
+/** Lets the rows type into a session's terminals, and show its lesson's step. Create it during component initialisation. */
+export class SessionPlay implements Play {
+	private readonly app = useApp();
+	private readonly isOffered = useOfferedTerminals();
+
+	/** @param panel `canBreak` is false if the page offers no faults */
+	constructor(private readonly panel: { readonly session: Session; readonly canBreak: boolean }) {}
+
+	private get session(): Session {
+		return this.panel.session;
+	}
+
+	private get texts(): ClusterTexts {
+		return CLUSTER_TEXTS[this.app.settings.language];
+	}
+
+	private readonly guide = $derived(this.app.workspace.step() && this.app.lessonNav.guide);
+	private readonly terminals = $derived.by(() =>
+		this.app.offersCommands ? this.session.machines.map(({ name }) => name).filter(this.isOffered) : []
+	);
+
+	private readonly offered = $derived.by((): Record<Move['kind'], boolean> => {
+		const { session, guide } = this;
+		const { seenBy, still } = session.selection;
+		// A still and a manager's view don't show the cluster that a command would change.
+		const isLive = session.phase === 'live' && !session.stopped && !still && !seenBy && !session.facts.isCopy;
+		const [types, breaks] = [isLive && this.terminals.length > 0, isLive && this.panel.canBreak];
+		const lesson = guide && this.app.lessonNav.lesson;
+		const step = guide?.step;
+		const isTask =
+			lesson?.incident !== undefined || step?.challenge || step?.blocks.some(({ type }) => type === 'turn');
+		return {
+			request: types,
+			scale: types && (!isTask || step?.show?.includes('controls') === true),
+			// The dial would replace a lesson's own visitors, which its goals count.
+			visitors: types && !lesson?.steps.some(({ visitors }) => visitors),
+			power: breaks,
+			split: breaks,
+			heal: breaks
+		};
+	});
+
+	offers(kind: Move['kind']): boolean {
+		return this.offered[kind];
+	}
+
+	preview(move: Move): Preview {
+		const { cluster } = this.session.facts;
+		const { shown } = this.session.terminals;
+		const preferred = this.terminals.toSorted((a, b) => Number(b === shown) - Number(a === shown));
+		const machine = typistFor(move, cluster, preferred);
+		const command = commandOf(move, cluster.machines.get(machine ?? '')?.era ?? this.session.initial!.recording.era);
+		if (machine !== undefined && !isBusy(cluster, machine)) return { command, machine };
+		// A fault needs no terminal, or nothing could turn the last machine back on.
+		if (faultOf(move) !== undefined) return { command };
+		const { play, breaking } = this.texts;
+		return {
+			command,
+			obstacle: machine === undefined ? play.noMachine : breaking.look.obstacle({ why: 'busy', machine })
+		};
+	}
+
+	make(move: Move): void {
+		const { session } = this;
+		const { command, machine, obstacle } = this.preview(move);
+		if (obstacle !== undefined) return;
+		// Ignore errors: a stopped simulation is reported elsewhere.
+		if (machine === undefined) return void session.fault(faultOf(move)!).catch(() => {});
+		typeCommand(session, machine, command);
+		// The focus stays in the picture, so that no phone opens its keyboard.
+		session.terminals.show(machine);
+	}
+
+	visitorsAt(port: number): number {
+		const everyMs = this.session.facts.cluster.visitors.get(String(port))?.everyMs;
+		return everyMs ? Math.round(10_000 / everyMs) / 10 : 0;
+	}
+
+	/** The last prediction by pointing that the learner can see. */
+	readonly asked = $derived.by((): Asked | undefined => {
+		const { guide, session } = this;
+		const question = guide?.open.findLast((block): block is Prediction => block.type === 'predict' && !!block.point);
+		if (!guide || !question) return undefined;
+		const guess =
+			guide.question === question ? undefined : (session.notes.answers[answerKey(guide.step, question)]?.choice ?? -1);
+		return { question, guess, result: verdictOf(session, guide.step, question) };
+	});
+
+	private readonly isResultNew = $derived.by(
+		() => this.session.now < (this.asked?.result?.at ?? Infinity) + REASONS_MS
+	);
+
+	readonly margin = $derived.by((): Margin | undefined => {
+		const { guide, asked, session, texts } = this;
+		if (!guide || !usesMargin(guide.step)) return undefined;
+		const { step } = this.app.lessonNav;
+		const steps = session.facts.lessonState?.steps;
+		// The goals of a step that the learner has left aren't checked anymore.
+		if (steps?.[step]?.done && steps[step + 1]?.visited) return EMPTY_MARGIN;
+		const shapes = shapesOf(guide.step, guide.goals, steps?.[step]);
+		if (asked && (shapes.length === 0 || (asked.result ? this.isResultNew : asked.guess === undefined)))
+			return questionMargin(asked, session.facts.cluster, texts);
+		return { ...EMPTY_MARGIN, heading: shapes.length > 0 ? texts.play.goalHeading : '', shapes };
+	});
+
+	choose(index: number): void {
+		savePrediction(this.session, this.guide!.step, this.asked!.question, index);
+	}
+}

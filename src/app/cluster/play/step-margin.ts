@@ -1,0 +1,74 @@
+// Decides what a lesson's step puts beside the rows.
+import { checksOf, type Prediction, type Step } from '../../../core/lesson/lesson-types.ts';
+import type { PredictionResult } from '../../../core/lesson/questions/prediction-result.ts';
+import type { StepState } from '../../../core/lesson/run/runner.ts';
+import type { ClusterView } from '../../../core/view/cluster.ts';
+import type { ClusterTexts } from '../../../languages/en/cluster.ts';
+import type { DrawnShape, Margin, Pointer } from '../diagrams/play/play.ts';
+
+/** A prediction by pointing that the learner has reached. Without a `guess`, it's open. */
+export interface Asked {
+	question: Prediction;
+	guess: number | undefined;
+	result: PredictionResult | undefined;
+}
+
+export const EMPTY_MARGIN: Margin = { heading: '', pointers: new Map(), replicas: new Map(), shapes: [] };
+
+export const usesMargin = ({ blocks }: Step): boolean =>
+	blocks.some((block) => (block.type === 'predict' && block.point) || (block.type === 'check' && block.check.draw));
+
+/** @param goals the indexes of the goals that the learner can see */
+export function shapesOf(step: Step, goals: readonly number[], state: StepState | undefined): DrawnShape[] {
+	return goals.flatMap((index) => {
+		const counts = state?.checks[index]?.counts;
+		return counts ? checksOf(step)[index]!.draw!.map((shape, i) => ({ ...shape, present: counts[i]! })) : [];
+	});
+}
+
+export function questionMargin({ question, guess, result }: Asked, cluster: ClusterView, texts: ClusterTexts): Margin {
+	const { at, targets } = question.point!;
+	const t = texts.play;
+	if (guess === undefined && at === 'replica')
+		return { ...EMPTY_MARGIN, heading: t.pick, replicas: new Map(targets.map(([name], index) => [name!, index])) };
+	const tasks = [...(cluster.bestStore()?.tasks.values() ?? [])];
+	const machinesOf = (names: string[]): string[] =>
+		at === 'replica' ? [cluster.machineOfNode(tasks.findLast(({ name }) => name === names[0])?.nodeId ?? '')] : names;
+
+	function pointerOf(names: string[], index: number): Pointer | undefined {
+		const name = names.join(texts.comma);
+		if (guess === undefined) return { is: 'choice', index, name, label: at === 'side' ? t.side(index) : t.here };
+		const [isGuess, isRight] = [index === guess, result?.came.includes(index)];
+		const found = result ? reasonFor(index, question, result, texts) : isGuess ? t.guess : [];
+		const wordings = at === 'replica' ? [...found.map((one) => t.about(name, one)), name] : found;
+		const tone = isRight ? 'good' : isGuess ? 'ink' : 'quiet';
+		return found.length > 0 ? { is: 'words', wordings, tone, isRight, isGuess } : undefined;
+	}
+
+	// A row with several replicas speaks about the one that matters most.
+	const rank = (index: number): number => (index === result?.came[0] ? 0 : index === guess ? 1 : 2);
+	const pointers = new Map<string, Pointer>();
+	for (const index of [...targets.keys()].sort((a, b) => rank(a) - rank(b))) {
+		const pointer = pointerOf(targets[index]!, index);
+		for (const machine of machinesOf(targets[index]!))
+			if (pointer && !pointers.has(machine)) pointers.set(machine, pointer);
+	}
+	return { ...EMPTY_MARGIN, heading: guess === undefined ? t.pick : result ? t.why : '', pointers };
+}
+
+/** Returns why a choice came true or didn't, longest first. */
+function reasonFor(
+	index: number,
+	{ point }: Prediction,
+	{ came, reasons }: PredictionResult,
+	texts: ClusterTexts
+): string[] {
+	const t = texts.play;
+	if (!reasons) return came.includes(index) ? t.happened : [];
+	if (reasons.at === 'replica') return t.turn[reasons.turns[index]!];
+	if (reasons.at === 'side') return t.managers(reasons.managers[index]!, reasons.of);
+	const finding = reasons.findings[index];
+	if (!finding) return [texts.machine.notInSwarm];
+	const wordings = texts.replicas.verdict(finding, reasons.choice, point!.service).map(t.past);
+	return came.indexOf(index) > 0 ? t.tied(wordings) : wordings;
+}
