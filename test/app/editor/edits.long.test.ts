@@ -145,7 +145,7 @@ describe('recording format 3', () => {
 		}
 	});
 
-	it('is the newest format, and corrupt edits are rejected', () => {
+	it('rejects a newer format and corrupt edits', () => {
 		const why = (changed: object): string => {
 			try {
 				return `opened ${readRecording(JSON.stringify({ ...EMPTY, end: 9000, ...changed })).version}`;
@@ -153,7 +153,7 @@ describe('recording format 3', () => {
 				return whyUnreadable(error, page.recording.why);
 			}
 		};
-		expect(why({ version: 5 })).toBe(page.recording.why.version(5, 4));
+		expect(why({ version: 6 })).toBe(page.recording.why.version(6, 5));
 		expect(why({ inputs: [{ ...saving, path: 'a' }] })).toBe(page.recording.why.shape('inputs[0].path'));
 		expect(why({ inputs: [{ ...saving, type: 'edit', at: -1 }] })).toBe(page.recording.why.shape('inputs[0].at'));
 	});

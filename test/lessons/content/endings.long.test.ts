@@ -6,7 +6,13 @@ import { answerKey } from '../../../src/classroom/progress/progress.ts';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { historyOf } from '../../../src/core/lesson/incident/automatic-actions.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
-import { predictionsOf, type Action, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
+import {
+	predictionsOf,
+	type Action,
+	type Lesson,
+	type Step,
+	type Prediction
+} from '../../../src/core/lesson/lesson-types.ts';
 import { shownOrder } from '../../../src/core/lesson/questions/shown-order.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { commandsIn, type UsedCommand } from '../../../src/site/cheat-sheet/commands.ts';
@@ -112,18 +118,22 @@ test('the core takes about three hours, and teaches a fix for each incident that
 
 test('each prediction that was missed comes back with its answer and a reason', () => {
 	let count = 0;
+	// If the answer depends on the seed, suppose that the first choice has come true.
+	const resultOf = (one: Prediction) => ({
+		came: expectedResult(one).came.length > 0 ? expectedResult(one).came : [0]
+	});
+	const choiceOf = (one: Prediction, isRight: boolean | undefined): number =>
+		one.choices.findIndex((_, index) => resultOf(one).came.includes(index) === isRight);
 	for (const { id, steps } of all) {
 		const missed = (isRight: boolean | undefined): ReturnType<typeof missedPredictions> => {
 			const answers = steps.flatMap((step) =>
-				predictionsOf(step).map(
-					(one) => [answerKey(step, one), { choice: one.choices.findIndex(({ right }) => right === isRight) }] as const
-				)
+				predictionsOf(step).map((one) => [answerKey(step, one), { choice: choiceOf(one, isRight) }] as const)
 			);
-			return missedPredictions(steps, Object.fromEntries(answers), (_, one) => expectedResult(one));
+			return missedPredictions(steps, Object.fromEntries(answers), (_, one) => resultOf(one));
 		};
 		expect([...missed(true), ...missed(undefined)], id).toEqual([]);
 		expect(
-			missed(false).filter(({ outcome }) => outcome.right && outcome.because),
+			missed(false).filter(({ outcome, said }) => outcome !== said && outcome.because),
 			id
 		).toHaveLength(steps.flatMap(predictionsOf).length);
 		count += missed(false).length;

@@ -1,4 +1,5 @@
 import type { Block, Lesson, Prediction, Step } from '../../../src/core/lesson/lesson-types.ts';
+import { printedAnswer } from '../../../src/core/lesson/questions/printed-answer.ts';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 
 /** Stop words, which can't give away an answer. */
@@ -121,7 +122,7 @@ export interface Leak {
 export function leaksOf(lesson: Lesson, index: number, prediction: Prediction, moment: Moment = 'asked'): Leak[] {
 	const { language } = lesson;
 	const asked = words(htmlToText(prediction.ask), language);
-	const right = prediction.choices.find((choice) => choice.right)!;
+	const right = printedAnswer(prediction.choices);
 	const wrong = new Set(
 		prediction.choices.flatMap((choice) => (choice.right ? [] : [...words(htmlToText(choice.html), language)]))
 	);

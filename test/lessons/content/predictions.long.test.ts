@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { predictionsOf, type Lesson, type Prediction } from '../../../src/core/lesson/lesson-types.ts';
+import { printedAnswer } from '../../../src/core/lesson/questions/printed-answer.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
@@ -86,13 +87,16 @@ describe("predictions aren't given away before the learner answers", () => {
 				prediction.reveal === -1 && !lesson.steps[index]!.blocks.some(({ type }) => type === 'experiment')
 		);
 		expect(idle.map(nameOf)).toEqual([]);
-		const unread = questions.filter(({ prediction }) =>
-			prediction.choices.some(({ right, that, because }) => !right && that === undefined && because !== '')
+		// Every choice of a pointing question is possible.
+		const unread = questions.filter(
+			({ prediction }) =>
+				!prediction.point &&
+				prediction.choices.some(({ right, that, because }) => !right && that === undefined && because !== '')
 		);
 		expect(unread.map(nameOf)).toEqual([]);
-		expect(
-			questions.filter(({ prediction }) => prediction.choices.find(({ right }) => right)!.because === '').map(nameOf)
-		).toEqual([]);
+		expect(questions.filter(({ prediction }) => printedAnswer(prediction.choices).because === '').map(nameOf)).toEqual(
+			[]
+		);
 	});
 });
 
