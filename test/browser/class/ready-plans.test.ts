@@ -60,12 +60,16 @@ it('a clicker walks through a plan on the projector, which gives nothing away an
 	await page.waitForSelector('[data-slide=title]');
 	await page.locator('main h1').click();
 	await click('PageDown', '[data-slide=poll]:not(:has(.right))');
+	// The first question's answer differs between swarms, so it only reveals the rule.
+	await click('ArrowRight', '.because:has-text("fewest")');
+	await click('ArrowRight', '[data-slide=poll]:has-text("cut its power")');
 	await click('ArrowRight', 'li.right');
 	expect(await axe(page)).toEqual([]);
 	await page.reload();
 	await page.waitForSelector('li.right');
 
 	await click('ArrowLeft', '[data-slide=poll]:not(:has(.right))');
+	await click('PageUp', '[data-slide=poll]:has-text("second one")');
 	await click('PageUp', '[data-slide=title]');
 	await page.getByRole('button', { name: projector.film }).click();
 	await page.waitForSelector('[data-watch=film][data-playing=true]');

@@ -78,6 +78,7 @@ describe('on a phone', () => {
 
 	it('one tap runs a command, with the diagram above it and the goal below', async () => {
 		const page = await site.open('#/lesson/first-swarm/scale', PHONE);
+		await page.locator('[data-mark="choice mgr1"]').tap();
 		const card = page.locator('.command .body').first();
 		const goal = page.locator('#lesson footer .goal-line');
 		const before = await card.boundingBox();

@@ -33,7 +33,13 @@ describe('the browser', () => {
 		expect(await page.locator('.web datalist option').count()).toBe(5);
 		await page.locator('.web form .button').click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
-		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/^200\s*\d+ ms\s*Send visitors$/);
+		await expect
+			.poll(() => page.locator('.web .foot').textContent())
+			.toMatch(/^200\s*\d+ ms\s*Reloads keep .* 60 s\. New connection\s*Send visitors$/);
+		await page.locator('.web form .button').click();
+		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('Same connection');
+		await page.getByRole('button', { name: 'New connection' }).click();
+		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('Reloads keep');
 		await visit(page, 'http://wrk2:8080');
 		await expect
 			.poll(() => page.locator('#explanation').textContent())
