@@ -85,7 +85,7 @@ describe('the network', () => {
 			page.evaluate(() => document.activeElement!.getAttribute('data-machine'));
 		for (let i = 0; (await here()) !== 'mgr2'; i++) {
 			expect(i).toBeLessThan(12);
-			await page.keyboard.press(i % 2 === 0 ? 'ArrowRight' : 'ArrowDown');
+			await page.keyboard.press('ArrowDown');
 		}
 		await page.keyboard.press('Shift+F10');
 		await page.waitForSelector('[role=menu]');

@@ -81,14 +81,16 @@ describe('on a phone', () => {
 		await page.locator('[data-mark="choice mgr1"]').tap();
 		const card = page.locator('.command .body').first();
 		const goal = page.locator('#lesson footer .goal-line');
-		const before = await card.boundingBox();
+		await card.waitFor();
+		const scrolled = (): Promise<number> => page.locator('#lesson .scroll').evaluate((text) => text.scrollTop);
+		const before = await scrolled();
 		await page.evaluate(() => window.swarmlab.speed(10));
 		await card.tap();
 		await expect.poll(() => goal.textContent()).toContain(en.goals.stepDone);
 		await page.evaluate(() => window.swarmlab.speed(1));
 		expect(await page.locator('.command .result').textContent()).toContain('converged');
 		// The text only scrolls if a result doesn't fit below its card.
-		expect((await card.boundingBox())!.y).toBe(before!.y);
+		expect(await scrolled()).toBe(before);
 		await page.setViewportSize({ width: 390, height: 664 });
 		await waitForLayout(page);
 		const diagram = (await page.locator('#diagram').boundingBox())!;
