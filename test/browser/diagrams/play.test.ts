@@ -119,3 +119,12 @@ it('the start page only starts a swarm when a machine is touched, and then lets 
 	await page.getByRole('button', { name: demo.toy.back }).click();
 	await page.getByText(demo.captions.start).waitFor();
 });
+
+it("the start page's live swarm takes the keyboard's focus, and Enter pulls a plug", { tags: 'full' }, async () => {
+	const page = await site.open('');
+	await page.getByRole('button', { name: demo.toy.invite }).press('Enter');
+	await page.locator('.toy [data-mark]:focus').waitFor();
+	await page.keyboard.press('ArrowRight');
+	await page.keyboard.press('Enter');
+	await page.getByRole('button', { name: /^Turn \w+ back on/ }).waitFor();
+});

@@ -4,7 +4,7 @@
 	goes on when the visitor presses its button. Touching the picture replaces the film with a live swarm.
 -->
 <script lang="ts">
-	import { tick, untrack } from 'svelte';
+	import { untrack } from 'svelte';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { loadData } from '../../../catalog/site-index.ts';
@@ -80,7 +80,8 @@
 
 	async function goLive(): Promise<void> {
 		isLive = true;
-		await tick();
+		// The diagram is measured in the next frame, and drawn in the one after it.
+		for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
 		// The button that had the focus is gone.
 		if (touched?.byKey) picture.querySelector<HTMLElement>('[role=switch], [role=toolbar]')?.focus();
 	}
