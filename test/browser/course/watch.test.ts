@@ -78,6 +78,7 @@ it("window.swarmlab reads the film's cluster, and a command takes over where the
 	const desired = (): Promise<unknown> =>
 		page.evaluate(async () => ((await window.swarmlab.snapshot()) as Snapshot).services['web']?.desired);
 	expect(await desired()).toBe(1);
+	await page.locator('.film .choices').getByRole('button', { name: 'wrk2' }).click();
 	await page.getByText('The leader created 5 tasks').waitFor();
 	await page.evaluate(() => window.swarmlab.pause());
 	await page.waitForSelector('[data-playing=false]');

@@ -43,7 +43,7 @@ function sticksOut(page: Page): Promise<string[]> {
 
 describe('every width', () => {
 	it('a long step scrolls in its panel, and never the whole page', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1440, height: 270 } });
+		const page = await site.open('#/lesson/first-swarm/join', { viewport: { width: 1440, height: 270 } });
 		const scroller = page.locator('#lesson .scroll');
 		await expect.poll(() => scroller.evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBeGreaterThan(200);
 		expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(270);

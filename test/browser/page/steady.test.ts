@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { pauseClock } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
@@ -30,6 +31,8 @@ it("typing goes to the terminal after a click on a time button, a paused command
 
 	await page.setViewportSize({ width: 390, height: 844 });
 	await page.waitForSelector('[data-front]');
+	// On a phone, a lesson only has the time bar below the enlarged diagram.
+	await showPane(page, 'diagram');
 	await openExtra(page, 'timeline');
 	const undo = page.getByRole('button', { name: en.timeMachine.undo });
 	const place = await undo.boundingBox();
