@@ -7,7 +7,7 @@ import { replicasLayout } from '../../../src/app/cluster/diagrams/replicas/repli
 import { sceneOf } from '../../../src/app/cluster/diagrams/replicas/scene.ts';
 import { typeCommand } from '../../../src/app/cluster/faults/type-command.ts';
 import { commandOf, typistFor } from '../../../src/app/cluster/play/move-command.ts';
-import { EMPTY_MARGIN, questionMargin, shapesOf } from '../../../src/app/cluster/play/step-margin.ts';
+import { EMPTY_MARGIN, questionMargin, drawnShapesOf } from '../../../src/app/cluster/play/step-margin.ts';
 import { toyCaption, toyRecording } from '../../../src/app/page/contents/demo/toy-state.ts';
 import type { Session } from '../../../src/app/simulation/session/session.svelte.ts';
 import { packAttempt, unpackAttempts } from '../../../src/classroom/progress/attempts.ts';
@@ -98,7 +98,7 @@ describe.each(LANGUAGES)('in %s, the margin and the controls', (language) => {
 	const margins = [
 		questionMargin({ question, guess: undefined, result: undefined }, world.view, texts),
 		questionMargin({ question, guess: 0, result: state.verdicts[0] }, world.view, texts),
-		{ ...EMPTY_MARGIN, shapes: shapesOf(scale, [0], state) }
+		{ ...EMPTY_MARGIN, shapes: drawnShapesOf(scale, [0], state) }
 	];
 	const isWithin = (part: Box, { x, y, width, height }: Box): boolean =>
 		part.x >= x && part.y >= y && part.x + part.width <= x + width && part.y + part.height <= y + height;

@@ -131,9 +131,10 @@ test('each prediction that was missed comes back with its answer and a reason', 
 			);
 			return missedPredictions(steps, Object.fromEntries(answers), (_, one) => resultOf(one));
 		};
+		const right = new Set(steps.flatMap(predictionsOf).map((one) => one.choices[resultOf(one).came[0]!]));
 		expect([...missed(true), ...missed(undefined)], id).toEqual([]);
 		expect(
-			missed(false).filter(({ outcome, said }) => outcome !== said && outcome.because),
+			missed(false).filter(({ outcome }) => right.has(outcome) && outcome.because),
 			id
 		).toHaveLength(steps.flatMap(predictionsOf).length);
 		count += missed(false).length;

@@ -6,7 +6,7 @@ import type { Move } from '../../../core/view/move.ts';
 import { isBusy, reachableManagers } from '../faults/task-commands.ts';
 
 /** Returns the arguments of a move's `fault` command, or undefined if it isn't a fault. */
-export function faultOf(move: Move): string | undefined {
+export function faultTextOf(move: Move): string | undefined {
 	if (move.kind === 'power') return `power ${move.turnsOn ? 'on' : 'off'} ${move.machine}`;
 	if (move.kind === 'split') return `partition ${move.machines.join(' ')}`;
 	return move.kind === 'heal' ? 'heal partition' : undefined;
@@ -24,7 +24,7 @@ export function commandOf(move: Move, era: string): string {
 			if (move.perSecond === 0) return `visitors off ${move.port}`;
 			return `visitors ${move.port} --every ${move.perSecond === 1 ? '1s' : `${1000 / move.perSecond}ms`}`;
 		default:
-			return `fault ${faultOf(move)}`;
+			return `fault ${faultTextOf(move)}`;
 	}
 }
 

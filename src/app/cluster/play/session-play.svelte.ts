@@ -10,8 +10,8 @@ import type { Margin, Play, Preview } from '../diagrams/play/play.ts';
 import { useOfferedTerminals } from '../faults/offered-terminals.ts';
 import { isBusy } from '../faults/task-commands.ts';
 import { typeCommand } from '../faults/type-command.ts';
-import { commandOf, faultOf, typistFor } from './move-command.ts';
-import { EMPTY_MARGIN, questionMargin, shapesOf, usesMargin, type Asked } from './step-margin.ts';
+import { commandOf, faultTextOf, typistFor } from './move-command.ts';
+import { EMPTY_MARGIN, questionMargin, drawnShapesOf, usesMargin, type Asked } from './step-margin.ts';
 
 /** How long a prediction's reasons stay if a goal is waiting to be drawn, in virtual ms. */
 const REASONS_MS = 12_000;
@@ -70,7 +70,7 @@ export class SessionPlay implements Play {
 		const command = commandOf(move, cluster.machines.get(machine ?? '')?.era ?? this.session.initial!.recording.era);
 		if (machine !== undefined && !isBusy(cluster, machine)) return { command, machine };
 		// A fault needs no terminal, or nothing could turn the last machine back on.
-		if (faultOf(move) !== undefined) return { command };
+		if (faultTextOf(move) !== undefined) return { command };
 		const { play, breaking } = this.texts;
 		return {
 			command,
@@ -83,7 +83,7 @@ export class SessionPlay implements Play {
 		const { command, machine, obstacle } = this.preview(move);
 		if (obstacle !== undefined) return;
 		// Ignore errors: a stopped simulation is reported elsewhere.
-		if (machine === undefined) return void session.fault(faultOf(move)!).catch(() => {});
+		if (machine === undefined) return void session.fault(faultTextOf(move)!).catch(() => {});
 		typeCommand(session, machine, command);
 		// The focus stays in the picture, so that no phone opens its keyboard.
 		session.terminals.show(machine);
@@ -115,7 +115,7 @@ export class SessionPlay implements Play {
 		const steps = session.facts.lessonState?.steps;
 		// The goals of a step that the learner has left aren't checked anymore.
 		if (steps?.[step]?.done && steps[step + 1]?.visited) return EMPTY_MARGIN;
-		const shapes = shapesOf(guide.step, guide.goals, steps?.[step]);
+		const shapes = drawnShapesOf(guide.step, guide.goals, steps?.[step]);
 		if (asked && (shapes.length === 0 || (asked.result ? this.isResultNew : asked.guess === undefined)))
 			return questionMargin(asked, session.facts.cluster, texts);
 		return { ...EMPTY_MARGIN, heading: shapes.length > 0 ? texts.play.goalHeading : '', shapes };

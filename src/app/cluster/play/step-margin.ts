@@ -19,7 +19,7 @@ export const usesMargin = ({ blocks }: Step): boolean =>
 	blocks.some((block) => (block.type === 'predict' && block.point) || (block.type === 'check' && block.check.draw));
 
 /** @param goals the indexes of the goals that the learner can see */
-export function shapesOf(step: Step, goals: readonly number[], state: StepState | undefined): DrawnShape[] {
+export function drawnShapesOf(step: Step, goals: readonly number[], state: StepState | undefined): DrawnShape[] {
 	return goals.flatMap((index) => {
 		const counts = state?.checks[index]?.counts;
 		return counts ? checksOf(step)[index]!.draw!.map((shape, i) => ({ ...shape, present: counts[i]! })) : [];

@@ -32,7 +32,7 @@ export interface Blocks {
 		ask: string;
 		choices: Choice[];
 		order?: ChoiceOrder;
-		/** Set if the learner can answer in the diagram. Any number of choices can then be marked as right. */
+		/** What the learner points at, if the prediction can be answered in the diagram. It can then mark any number of choices. */
 		point?: Pointing;
 		/**
 		 * When to reveal the answer: the index of a goal that has to pass, or a CEL condition. -1 means after the next

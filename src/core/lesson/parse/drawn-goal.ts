@@ -1,7 +1,7 @@
 // Reads a goal's `draw`, which is both its picture and its condition.
 import type { GoalShape } from '../lesson-types.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
-import { machineIn, serviceIn } from './names.ts';
+import { checkedMachine, checkedService } from './names.ts';
 
 const KEYS = ['tasks', 'empty', 'managers'];
 const MAX_COUNT = 999;
@@ -10,17 +10,17 @@ export function readShapes(draw: YamlNode, machines: readonly string[]): GoalSha
 	draw.map(KEYS);
 	const shapes: GoalShape[] = [];
 	for (const [name, nodes] of draw.get('tasks').entries()) {
-		const service = serviceIn(name, nodes);
+		const service = checkedService(name, nodes);
 		if (nodes.keys().length === 0 || !nodes.isMap)
 			nodes.fail(`\`${service}\` needs machines with their numbers of tasks, such as \`{ wrk1: 2, wrk2: 1+ }\`.`);
 		for (const [machine, amount] of nodes.entries()) {
-			const node = machineIn(machine, amount, machines);
+			const node = checkedMachine(machine, amount, machines);
 			const count = `size(running('${service}').filter(t, t.node == '${node}'))`;
 			shapes.push({ kind: 'tasks', service, node, ...amountIn(amount), count });
 		}
 	}
 	for (const item of draw.has('empty') ? draw.get('empty').items() : []) {
-		const node = machineIn(item.string(), item, machines);
+		const node = checkedMachine(item.string(), item, machines);
 		if (shapes.some((shape) => shape.node === node))
 			item.fail(`\`${node}\` is already part of this goal, so it can't be in \`empty\`.`);
 		// A container counts until it has stopped, even if the managers have given up on its task.
@@ -39,7 +39,7 @@ export function readShapes(draw: YamlNode, machines: readonly string[]): GoalSha
 }
 
 /** Returns the CEL condition that's true when all shapes are filled. */
-export const conditionOf = (shapes: readonly GoalShape[]): string =>
+export const filledCondition = (shapes: readonly GoalShape[]): string =>
 	shapes.map(({ count, wanted, orMore }) => `${count} ${orMore ? '>=' : '=='} ${wanted}`).join(' && ');
 
 function amountIn(node: YamlNode): Pick<GoalShape, 'wanted' | 'orMore'> {

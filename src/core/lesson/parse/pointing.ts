@@ -3,7 +3,7 @@ import type { Choice, Pointing } from '../lesson-types.ts';
 import { splitChoice } from '../questions/choice-text.ts';
 import type { YamlBlock } from '../yaml/yaml-block.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
-import { machineIn, serviceIn } from './names.ts';
+import { checkedMachine, checkedService } from './names.ts';
 
 /** The keys that only a prediction with `point` can have. */
 export const POINTING_KEYS = ['of', 'because', 'neither'] as const;
@@ -22,12 +22,12 @@ export function readPointing(
 	if (at !== 'side' && neither.isGiven) neither.fail('`neither` is only for `point: side`.');
 	if (yaml.node('order').isGiven)
 		yaml.fail('order', "the choices of `point` keep their order, so it can't have `order`.");
-	const service = at === 'side' ? '' : serviceIn(of.string(), of);
+	const service = at === 'side' ? '' : checkedService(of.string(), of);
 	const because = render(yaml.need('because', 'explain the rule that decides'));
 
 	function namesIn(text: string, item: YamlNode): string[] {
-		if (at === 'side') return text.split(/[\s,]+/).map((name) => machineIn(name, item, machines));
-		if (at === 'node') return [machineIn(text, item, machines)];
+		if (at === 'side') return text.split(/[\s,]+/).map((name) => checkedMachine(name, item, machines));
+		if (at === 'node') return [checkedMachine(text, item, machines)];
 		const isReplica = text.startsWith(`${service}.`) && /^[1-9]\d*$/.test(text.slice(service.length + 1));
 		return isReplica ? [text] : item.fail(`\`${text}\` isn't a replica of \`${service}\`, such as \`${service}.1\`.`);
 	}

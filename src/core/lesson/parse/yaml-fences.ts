@@ -2,7 +2,7 @@ import type { Blocks } from './blocks.ts';
 import { readOrder } from '../questions/choice-order.ts';
 import { splitChoice } from '../questions/choice-text.ts';
 import type { Definitions } from '../expressions/definitions.ts';
-import { conditionOf, readShapes } from './drawn-goal.ts';
+import { filledCondition, readShapes } from './drawn-goal.ts';
 import { notADuration, parseDuration } from './duration.ts';
 import { EXPERIMENT_IDS } from '../experiment/experiment.ts';
 import type { Fence } from './fence.ts';
@@ -64,7 +64,7 @@ export class YamlFences {
 		if (within === undefined) this.mistakes.report(yaml.lineOf('within'), notADuration(String(yaml.get('within'))));
 		const check: Check = {
 			goal: this.markdown.renderInline(goal),
-			that: draw ? yaml.expression(conditionOf(draw), 'draw') : yaml.expression(yaml.get('that'), 'that'),
+			that: draw ? yaml.expression(filledCondition(draw), 'draw') : yaml.expression(yaml.get('that'), 'that'),
 			...(draw && { draw }),
 			else: (reasons as Record<string, unknown>[]).map((item, i) => this.note(item, i, yaml)),
 			withinMs: within ?? 0,

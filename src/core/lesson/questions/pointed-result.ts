@@ -11,7 +11,7 @@ import type { Snapshot } from '../snapshot/snapshot.ts';
  */
 export type TurnReason = 'turn' | 'kept' | 'unknown' | 'other' | 'absent';
 
-/** What decided. Each list has an entry for each choice. */
+/** The facts that decided a prediction by pointing. Each list has one entry for each of its choices. */
 export type PointedReasons =
 	| { at: 'node'; choice: SchedulerChoice; findings: (NodeFinding | null)[] }
 	| { at: 'replica'; turns: TurnReason[] }

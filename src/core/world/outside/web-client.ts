@@ -33,7 +33,7 @@ const keyOf = memoized((port: number): string => `tcp/${port}`);
 export interface OpenConnection {
 	connection: Connection;
 	trust: ReturnType<typeof verifyCertificate>;
-	/** Set while the connection is waiting for another request. The timer closes it. */
+	/** The timer that closes the connection if no further request comes. It's unset once it has run out. */
 	idle?: { cancel(): void } | undefined;
 }
 

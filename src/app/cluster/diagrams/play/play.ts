@@ -46,6 +46,6 @@ export interface Play {
 
 const PLAY = Symbol();
 
-/** Must be called during component initialisation, like `usePlay`. */
+/** Makes the rows inside the current component playable. Must be called during component initialisation. */
 export const providePlay = (play: Play): void => void setContext(PLAY, play);
 export const usePlay = (): Play | undefined => getContext<Play | undefined>(PLAY);
