@@ -3,11 +3,10 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** The slowest test files. They start first, so that no worker is left running a long file at the end. */
 const SLOWEST = [
 	'lessons/lessons',
+	'lessons/own-test.long',
 	'lessons/lessons.long',
-	'lessons/incidents/incidents.long',
 	'replay/replay.long',
 	'promises/courses.long',
-	'lessons/goals/attempts.long',
 	'cli/grade.long',
 	'harness/conformance.long',
 	'core/limits/oversized.long',
@@ -19,7 +18,6 @@ const SLOWEST = [
 	'promises/drill-attempts.long',
 	'core/swarm/update-grid/update-grid.long',
 	'replay/timings.long',
-	'lessons/essay.long',
 	'browser/saved-work/promises-0.3.0',
 	'browser/saved-work/promises',
 	'browser/saved-work/promises-1.0.0',

@@ -12,7 +12,7 @@ export const SAMPLES = {
 	lessons: ['first-swarm', 'deep-dive-backup', 'incident-no-leader'],
 	/** Lessons whose steps are broken on purpose, to test the diagnosis. */
 	broken: ['first-swarm', 'deep-dive-logs'],
-	/** Lessons to test with wrong attempts. lessons/lessons.test.ts tries those of the first lesson. */
+	/** Lessons to test with the wrong turns in lessons/wrong-turns.txt. */
 	attempted: ['deep-dive-backup', 'deep-dive-services', 'classic-swarm', 'ship-stack'],
 	/** Lessons and incidents to play as earlier versions wrote them. */
 	archived: [

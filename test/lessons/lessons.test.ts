@@ -17,7 +17,7 @@ test('every lesson exists in both languages and is listed in the course', () => 
 
 const reports = playLessons(GUIDED_IDS.filter(isQuickLesson));
 
-// essay.long.test.ts tests the essay's other figures.
+// own-test.long.test.ts tests the essay's other figures.
 test('the essay is valid, and its quorum figure passes its checks', () => {
 	const own = testLanguages(COURSE.essays.map(courseLesson), { seeds: 0, figures: ['quorum'] });
 	reports.push(...own);

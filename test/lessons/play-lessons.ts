@@ -30,8 +30,8 @@ export const GUIDED_IDS = [...new Set(guidedLessons().files.map(({ id }) => id))
 export const isQuickLesson = (id: string): boolean => QUICK_CHAPTERS.includes(COURSE.course.defaults.get(id)!.chapter);
 
 /**
- * The only lesson that gets every check here. For the others, goals/attempts.long.test.ts tries wrong attempts, alternative
- * solutions and omitted commands.
+ * The only lesson that gets every check here. For the others, own-test.long.test.ts tries wrong attempts and
+ * alternative solutions, and goals/needless-commands.long.test.ts omits commands.
  */
 const IN_FULL = 'first-swarm';
 /** Each lesson's minimum number of steps, checks and so on. REWRITE=1 raises the minimums to the current counts. */

@@ -9,8 +9,8 @@ import { dependentsOf, importersIn } from './importers.ts';
 const tests = gitPaths('ls-files', 'test/*.test.ts');
 
 it.each([
-	['lessons/ship-stack/zh-CN.md', 'lessons/lessons.long lessons/goals/attempts.long lessons/content/translations'],
-	['lessons/incident-no-leader/en.md', 'lessons/incidents/incidents.long lessons/editions'],
+	['lessons/ship-stack/zh-CN.md', 'lessons/lessons.long lessons/own-test.long lessons/content/translations'],
+	['lessons/incident-no-leader/en.md', 'lessons/own-test.long lessons/incidents/incidents.long lessons/editions'],
 	['lessons/errors/nodes.yaml', 'errors/production.long'],
 	['docs/reference/classes.md', 'docs'],
 	['src/app/cluster/diagrams/rollout/Rollout.svelte', 'browser/diagrams/rollout'],

@@ -20,12 +20,9 @@ const RULES: readonly (readonly [changed: RegExp, tests: RegExp])[] = [
 	[/^lessons\/errors\//, /^test\/errors\//],
 	[/^lessons\//, /^test\/(?:lessons\/(?:content\/[\w-]+|editions|incidents\/incidents)|promises\/steps)\.test/],
 	[/^lessons\/[^/]+\.yaml$/, /^test\/lessons\/(?:lessons|own-images)\.test/],
-	[/^lessons\/how-swarm-works\//, /^test\/lessons\/essay\./],
-	[/^lessons\/incident-/, /^test\/lessons\/incidents\/(?:incidents|test-alone)\./],
-	[
-		/^lessons\/(?!incident-|errors\/|editions\/|how-swarm-works\/).*\//,
-		/^test\/lessons\/(?:lessons|goals\/attempts)\.long/
-	],
+	[/^lessons\/how-swarm-works\//, /^test\/lessons\/own-test\./],
+	[/^lessons\/incident-/, /^test\/lessons\/(?:own-test|incidents\/(?:incidents|test-alone))\./],
+	[/^lessons\/(?!incident-|errors\/|editions\/|how-swarm-works\/).*\//, /^test\/lessons\/(?:lessons|own-test)\.long/],
 	[/^\.github\/|^\.ci\//, /^test\/(?:cli\/(?:release|workflows)|run\/suites)\./],
 	[/^src\/languages\//, /^test\/languages\/[\w-]+\.test/],
 	// Only a build and a browser show whether components work together.

@@ -270,10 +270,10 @@ function wrongAttempt(
 		report.problems.push(...translatedMessageProblems(translation, { lesson, index, nth, printed, checks, broken }));
 	report.problems.push(
 		...messageProblems(lesson, wrong, [
-			...outputs(printed),
 			...checks.map((check) => htmlToText(check.say)),
+			...brokenTexts(step, broken),
 			...openGoals(step, checks),
-			...brokenTexts(step, broken)
+			...outputs(printed)
 		])
 	);
 }
@@ -287,8 +287,9 @@ const brokenTexts = ({ always = [] }: Step, names: readonly string[]): string[] 
 const outputs = (played: readonly ActionResult[]): string[] =>
 	played.map(({ result }) => result.stdout + result.stderr);
 
+/** @param texts what the learner reads, with the notes first, because only the beginning is printed */
 function messageProblems(lesson: Lesson, wrong: Step['wrongs'][number], texts: readonly string[]): string[] {
-	const text = texts.join('\n');
+	const text = texts.filter((one) => one !== '').join('\n');
 	if (text.includes(wrong.says)) return [];
 	return [
 		formatProblem(
@@ -325,10 +326,10 @@ function translatedMessageProblems(
 		return htmlToText(checksOf(step)[i]!.else[reason]?.say ?? '');
 	});
 	return messageProblems(translation, step.wrongs[nth]!, [
-		...outputs(printed),
 		...says,
+		...brokenTexts(step, broken),
 		...openGoals(step, checks),
-		...brokenTexts(step, broken)
+		...outputs(printed)
 	]);
 }
 

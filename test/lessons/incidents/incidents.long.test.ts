@@ -1,5 +1,5 @@
-// Tests that the first listed fix works for each cause of each incident. Sampled incidents are also played with all other
-// attempts. SEEDS=16 plays 16 variants of each.
+// Tests what `../own-test.long` leaves out: more variants than an incident has causes, and its first edition. SEEDS=16 plays
+// 16 variants of each.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';
@@ -12,30 +12,21 @@ import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf } from '../../../src/core/lesson/lesson-types.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { chosen, named } from '../chosen.ts';
+import { chosen } from '../chosen.ts';
 import { incidents } from './incidents.ts';
 
-const seeds = Number(process.env['SEEDS'] ?? 0);
+const SEEDS = process.env['SEEDS'] ? Number(process.env['SEEDS']) : undefined;
 
-test.each(incidents((id) => named?.includes(id) ?? true))(
-	'$id passes lint, and each cause has its symptom and a fix',
-	({ languages }) => {
-		const reports = testLanguages(languages, { seeds: 0, isQuick: true });
-		expect(reports.flatMap(({ problems }) => problems)).toEqual([]);
-		expect(reports[0]!.tally['CI-2']).toBe(languages[0]!.incident!.causes.length);
-	}
-);
-
-test.each(chosen(incidents()))(
-	'$id has its symptom, and only real fixes pass',
+test.for(chosen(incidents()))(
+	'$id has its symptom in further variants, and only real fixes pass',
+	{ tags: ['full'], timeout: 1_800_000 },
 	({ id, languages }) => {
-		const reports = testLanguages(languages, { seeds });
+		const reports = testLanguages(languages, { seeds: SEEDS ?? languages[0]!.incident!.causes.length + 1 });
 		const { tally } = reports[0]!;
 		console.log(`${id}: ${tally['CI-8']} variants, ${tally['CI-2'] + tally['CI-3']} fixes, ${tally['CI-4']} refusals`);
 		expect(reports.flatMap(({ problems }) => problems)).toEqual([]);
 		expect(tally['CI-8']).toBeGreaterThan(0);
-	},
-	1_800_000
+	}
 );
 
 test.each(chosen(incidents()))(

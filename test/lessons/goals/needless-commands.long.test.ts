@@ -1,10 +1,9 @@
-// Tests lessons with wrong attempts, alternative solutions, and solutions that omit a command. Each case replays the earlier steps.
+// Tests lessons with solutions that omit a command. Each case replays the earlier steps.
 import { expect, test } from 'vitest';
-import { testLanguages } from '../../../src/cli/lessons/test.ts';
+import { testLesson } from '../../../src/cli/lessons/test.ts';
 import { chosen } from '../chosen.ts';
 import { guidedLessons } from '../guided.ts';
 import { courseLesson } from '../course.ts';
-import { SAMPLES } from '../../tiers.ts';
 
 /** One in this many solution commands is omitted, to check that a goal then fails. `lesson test --mutate` tries all of them. */
 const MUTATED = 10;
@@ -17,18 +16,15 @@ const FALSE_REPORTS: Readonly<Record<string, string[]>> = {
 	'live-running': ['step `finish` reaches its goals without `srv1$ docker service update --force proxy_traefik`']
 };
 
-const { files } = guidedLessons();
-const english = files.filter(({ language }) => language === 'en');
+const english = guidedLessons().files.filter(({ language }) => language === 'en');
 
-test.each(chosen(english, SAMPLES.attempted))('$id passes in every language', ({ id }) => {
-	const reports = testLanguages(files.filter((file) => file.id === id).map(courseLesson), {
+test.each(chosen(english))('$id needs the commands of its solutions', (file) => {
+	const { problems, mutations, commands } = testLesson(courseLesson(file), {
 		seeds: 0,
+		isQuick: true,
 		mutate: (nth) => nth % MUTATED === MUTATED - 1
 	});
-	const { wrongs, alternatives, mutations } = reports[0]!;
-	console.log(`${id}: ${wrongs} wrong attempts, ${alternatives} other solutions, ${mutations} commands left out`);
-	expect(reports.flatMap(({ problems }) => problems)).toEqual(
-		(FALSE_REPORTS[id] ?? []).map((text) => expect.stringContaining(text))
-	);
-	expect(wrongs + alternatives).toBeGreaterThan(0);
+	console.log(`${file.id}: ${mutations} of ${commands} commands left out`);
+	expect(problems).toEqual((FALSE_REPORTS[file.id] ?? []).map((text) => expect.stringContaining(text)));
+	expect(commands).toBeGreaterThan(0);
 });
