@@ -1,9 +1,10 @@
 import type { EraId } from '../../core/era/era.ts';
+import type { FileCopy } from '../../core/lesson/guide/own-files.ts';
 import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import type { Recording } from '../../core/world/recording.ts';
-import { AUTOPLAY } from '../simulation/autoplay/lazy.ts';
+import { AUTOPLAY, OWN_WORK } from '../simulation/autoplay/lazy.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
 import { Guide } from './guide.svelte.ts';
@@ -25,8 +26,18 @@ export interface NavigationListener {
 	arrived(): void;
 	/** Called when `steps` are reset so that they can be done again. */
 	reopened(lesson: Lesson, steps: readonly string[]): void;
-	/** Called when the cluster had to be restarted because a skipped step couldn't be finished. */
-	restarted(): void;
+	/**
+	 * Called when skipping a step has replaced some of the learner's work.
+	 * @param hasRestarted true if the step couldn't be finished, so that the cluster had to be restarted
+	 */
+	replaced(copies: readonly FileCopy[], hasRestarted: boolean): void;
+}
+
+/** What a restart has kept of the learner's work. */
+export interface KeptWork {
+	copies: readonly FileCopy[];
+	/** Switches back to the branch from before the restart, if one was made. */
+	goBack: (() => Promise<void>) | undefined;
 }
 
 /** A lesson's film, which is shown instead of a session. Implemented in course/watch. */
@@ -163,18 +174,19 @@ export class LessonNavigator {
 					// A side trip that was passed over needs the machines as they were then.
 					const isPassedOver =
 						lesson.steps[this.targetStep]!.isSideTrip && !session.facts.presentLesson?.steps[this.targetStep]?.visited;
-					if (isPassedOver && this.isSimulated) await this.restart(this.targetStep);
+					if (isPassedOver && this.isSimulated)
+						this.listener.replaced((await this.restart(this.targetStep)).copies, false);
 					else this.showStep(this.targetStep, 'push');
 					continue;
 				}
 				const playing = await AUTOPLAY.request().catch(() => undefined);
 				if (!playing || !isOpen()) return;
 				const next = this.route.includes(this.targetStep) ? this.nextIndex! : this.step + 1;
-				if (await playing.finishStep(session, lesson, this.step, isDeclined)) this.showStep(next, 'push');
-				else if (isOpen()) {
-					await this.restart(this.targetStep);
-					this.listener.restarted();
-				}
+				const copyReplaced = this.isSkipping ? await this.readOwnFiles() : undefined;
+				if (await playing.finishStep(session, lesson, this.step, isDeclined)) {
+					if (copyReplaced) this.listener.replaced(await copyReplaced(), false);
+					this.showStep(next, 'push');
+				} else if (isOpen()) this.listener.replaced((await this.restart(this.targetStep, copyReplaced)).copies, true);
 			}
 		} finally {
 			this.isNavigating = this.isSkipping = false;
@@ -195,26 +207,77 @@ export class LessonNavigator {
 		const { lesson, session } = this;
 		if (!lesson || !session) return;
 		this.watch?.release();
-		const again = lesson.steps.slice(index).map(({ id }) => id);
-		for (const step of again) session.notes.resetStep(step);
-		if (!this.isPractice) this.listener.reopened(lesson, again);
+		this.reopen(lesson, session, index);
 		await this.startAt(lesson, session, index, era);
 	}
 
-	/**
-	 * Like `playTo`, but keeps the cluster's Docker version and preserves the learner's work as a branch.
-	 * @returns a function that switches back to that branch, if one was made
-	 */
-	async restart(index: number): Promise<(() => Promise<void>) | undefined> {
+	/** Forgets the answers and hints of the steps from `index` on. */
+	private reopen(lesson: Lesson, { notes }: Session, index: number): void {
+		const again = lesson.steps.slice(index).map(({ id }) => id);
+		for (const step of again) notes.resetStep(step);
+		if (!this.isPractice) this.listener.reopened(lesson, again);
+	}
+
+	/** Reads the files that the learner wrote, and returns a function that copies those that have been replaced since. */
+	private async readOwnFiles(): Promise<() => Promise<FileCopy[]>> {
+		const { lesson, session } = this;
+		if (!lesson || !session?.isTouched || this.watch) return () => Promise.resolve([]);
+		const { ownFiles, copyReplaced } = await OWN_WORK.request();
+		const files = await ownFiles(session);
+		return () => copyReplaced(session, lesson, files);
+	}
+
+	/** Returns to the learner's own start of the current step, and preserves their work since then as a branch. */
+	async restartStep(): Promise<KeptWork> {
 		const { lesson, session, step } = this;
-		if (!lesson || !session) return undefined;
+		if (!lesson || !session || step === 0 || this.isPractice || this.watch) return this.restart(step);
 		const { time, notes } = session;
+		const wayBack = this.wayBackTo(session, time.branches.current.id);
+		const copies = await (await OWN_WORK.request()).rewindStep(session, lesson, step);
+		if (this.lesson !== lesson) return { copies: [], goBack: undefined };
+		// Clusters that several labs share can't be rewound.
+		if (!copies) return this.restart(step);
+		const { clicks } = notes;
+		this.reopen(lesson, session, step);
+		notes.clicks = clicks;
+		notes.restarted[lesson.steps[step]!.id] = true;
+		this.showStep(step, 'replace');
+		return { copies, goBack: wayBack() };
+	}
+
+	/** Notes the present step and answers. The result returns a function that restores them, once the branch has been left. */
+	private wayBackTo({ time, notes }: Session, branch: number): () => KeptWork['goBack'] {
+		const { step } = this;
+		const savedNotes = notes.serialize();
+		return () => {
+			const left = time.branches.others.find(({ id }) => id === branch);
+			if (!left) return undefined;
+			return async () => {
+				if (!time.branches.others.includes(left)) return;
+				await time.switchTo(left);
+				notes.deserialize(savedNotes);
+				this.targetStep = step;
+				this.showStep(step, 'replace');
+			};
+		};
+	}
+
+	/**
+	 * Like `playTo`, but keeps the cluster's Docker version, and preserves the learner's work as a branch and as copies of
+	 * their files.
+	 * @param copyEarlier the result of `readOwnFiles`, if a solution may have changed the files since
+	 */
+	async restart(index: number, copyEarlier?: () => Promise<FileCopy[]>): Promise<KeptWork> {
+		const { lesson, session } = this;
+		if (!lesson || !session) return { copies: [], goBack: undefined };
+		const { time } = session;
 		const { branches } = time;
+		const copyReplaced = copyEarlier ?? (await this.readOwnFiles());
 		// Branches must share a seed, so a shared session with a different seed can't be preserved.
 		const isKept = this.isSimulated && session.isTouched && session.initial?.recording.seed === lesson.seed;
 		const present = isKept ? await time.present() : undefined;
 		const { current, others } = branches;
-		const savedNotes = notes.serialize();
+		const wayBack = this.wayBackTo(session, current.id);
 		const playing = this.playTo(index, this.otherEra);
 		if (present) {
 			// Restore the branches, which the restart has cleared.
@@ -222,15 +285,7 @@ export class LessonNavigator {
 			branches.begin({ t: 0, seq: 0 }, branches.leave(present));
 		}
 		await playing;
-		const left = present && branches.others.find(({ id }) => id === current.id);
-		if (!left) return undefined;
-		return async () => {
-			if (!branches.others.includes(left)) return;
-			await time.switchTo(left);
-			notes.deserialize(savedNotes);
-			this.targetStep = step;
-			this.showStep(step, 'replace');
-		};
+		return { copies: await copyReplaced(), goBack: present && wayBack() };
 	}
 
 	/** Like `playTo`, but keeps the learner's answers. Used when a lesson is opened. */

@@ -111,15 +111,14 @@ export const diagnosis = {
 	show: 'Show me',
 	goBack: 'Go back to before that',
 	/** @param commands the later commands and faults, of which only the first is quoted */
-	undoes(commands: readonly string[], files: readonly string[]): string {
-		const others = commands.length - 1;
-		const parts = [
-			...commands.slice(0, 1),
-			...(others > 0 ? [others === 1 ? 'one later change' : `${others} later changes`] : []),
-			...(files.length > 0 ? [`your edits to ${files.join(', ')}`] : [])
-		];
-		const last = parts.pop();
-		return last ? `This also undoes ${parts.length > 0 ? `${parts.join(', ')} and ` : ''}${last}. ` : '';
+	undoes([first, ...others]: readonly string[]): string {
+		const more = others.length === 1 ? ' and one later change' : ` and ${others.length} later changes`;
+		return first ? `This also undoes ${first}${others.length > 0 ? more : ''}. ` : '';
+	},
+	/** @param needsCheck true if the step can't be finished with the files as they are */
+	keeps(files: readonly string[], needsCheck: boolean): string {
+		const check = needsCheck ? ', so check them before you try again' : '';
+		return files.length > 0 ? `Your edits to ${files.join(', ')} stay${check}. ` : '';
 	},
 	kept: 'You can return to where you are now.'
 };

@@ -74,12 +74,9 @@ export const diagnosis: DiagnosisTexts = {
 	more: (count) => `另外还有 ${count} 个问题。`,
 	show: '指给我看',
 	goBack: '回到那之前',
-	undoes(commands, files) {
-		const parts = [
-			...(commands.length > 0 ? [` ${commands[0]}${commands.length > 1 ? ` 等 ${commands.length} 个操作` : ''}`] : []),
-			...(files.length > 0 ? [`你对 ${files.join('、')} 的修改`] : [])
-		];
-		return parts.length > 0 ? `这还会撤销${parts.join('，以及')}。` : '';
-	},
+	undoes: ([first, ...others]) =>
+		first ? `这还会撤销 ${first}${others.length > 0 ? ` 等 ${others.length + 1} 个操作` : ''}。` : '',
+	keeps: (files, needsCheck) =>
+		files.length > 0 ? `你对 ${files.join('、')} 的修改会保留${needsCheck ? '，再试之前请先检查一遍' : ''}。` : '',
 	kept: '之后你还可以回到现在的状态。'
 };

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
+import { obstacle } from '../../../src/languages/en/obstacle.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
@@ -15,4 +17,39 @@ it('ticks no goal if a step is restarted while the earlier ones are still being 
 	// This goal is true in the earlier steps, until the power is cut.
 	await page.locator('#goals').getByText('Turn wrk2 back on').first().waitFor();
 	expect(await page.locator('[data-ahead-of-step]').count()).toBe(0);
+});
+
+it("keeps the learner's file when they go back, restart the step or skip it", async () => {
+	const page = await site.open('#/lesson/ship-finale/write');
+	const run = async (line: string): Promise<string> =>
+		(await page.evaluate((text) => window.swarmlab.run(text), line)).stdout;
+	const whenStuck = async (name: string): Promise<void> => {
+		await page.getByRole('button', { name: en.step.stuck.title }).click();
+		await page.getByRole('menuitem', { name }).click();
+	};
+	const file = 'services: { web: { image: "127.0.0.1:5000/tasting:v1", ports: ["8080:3000"] }, db: { image: redis } }';
+	await page.evaluate(() => window.swarmlab.speed(25));
+	await run(`echo '${file}' > compose.yaml`);
+	await run('docker stack deploy -c compose.yaml tasting');
+	await page.getByText('Your edits to compose.yaml stay, so check them').waitFor();
+	await site.picture(page, 'way-back-keeps-files');
+	await page.getByRole('button', { name: diagnosis.goBack }).click();
+	await page.getByText(obstacle.wentBack).first().waitFor();
+	expect(await run('docker stack ls --format {{.Name}}; cat compose.yaml')).toBe(`${file}\n`);
+
+	await whenStuck(en.step.again);
+	await page
+		.getByText(en.step.copied(['compose.yaml.mine']))
+		.first()
+		.waitFor();
+	expect(await run('cat compose.yaml compose.yaml.mine')).toBe(`${file}\n`);
+
+	await run("echo 'services: nonsense' > compose.yaml");
+	await whenStuck(en.step.nextAnyway);
+	await page
+		.getByText(en.step.copied(['compose.yaml.mine2']))
+		.first()
+		.waitFor();
+	await site.picture(page, 'skip-keeps-files');
+	expect(await run('cat compose.yaml.mine*')).toBe(`${file}\nservices: nonsense\n`);
 });

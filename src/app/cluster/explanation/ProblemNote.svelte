@@ -1,9 +1,10 @@
 <!-- @component Describes one problem and its cause, with buttons that point at it and that go back to before it. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { changesSince } from '../../../core/lesson/guide/learner-actions.ts';
+	import { changesSince, type LearnerAction } from '../../../core/lesson/guide/learner-actions.ts';
+	import { writtenSince } from '../../../core/lesson/guide/own-files.ts';
+	import { writtenPaths } from '../../../core/lesson/script/command-effects.ts';
 	import type { Problem, UserInput } from '../../../core/view/diagnosis/problem.ts';
-	import { isFileInput } from '../../../core/world/file-inputs.ts';
 	import { problemText, quote } from '../../../languages/narration/problem-text.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -18,6 +19,8 @@
 		problem: Problem;
 		/** The virtual time to go back to, if that's before the input's. */
 		backTo?: number | undefined;
+		/** True if the learner's files need a correction, too. */
+		isInFiles?: boolean | undefined;
 		/** Sentences to add to the diagnosis, and to put in front of what going back does. */
 		remark?: string;
 		when?: string;
@@ -27,7 +30,17 @@
 		children?: Snippet;
 	}
 
-	let { session, problem, backTo, remark = '', when = '', onshow, onback, children }: Props = $props();
+	let {
+		session,
+		problem,
+		backTo,
+		isInFiles = false,
+		remark = '',
+		when = '',
+		onshow,
+		onback,
+		children
+	}: Props = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(DIAGNOSIS_TEXTS[settings.language].current?.diagnosis);
 	let marks = $derived(marksOf(problem, session.selection.names));
@@ -35,10 +48,18 @@
 	let undone = $derived.by(() => {
 		if (!input || !t) return '';
 		const since = backTo ?? input.t;
-		const saves = session.files.saveCount > 0 || session.files.hasSaved ? session.inputs.filter(isFileInput) : [];
-		const files = new Set(saves.flatMap((save) => (save.t >= since ? save.path.split('/').at(-1)! : [])));
-		const changes = changesSince(input, session.facts.present, since).map(({ text }) => quote(text));
-		return t.undoes(changes, [...files].map(quote));
+		const { present } = session.facts;
+		const inputs = session.files.saveCount > 0 || session.files.hasSaved ? session.inputs : [];
+		const written = writtenSince(since, {
+			inputs,
+			commands: present.cluster.commands,
+			lesson: session.initial?.lesson
+		});
+		const names = new Set(written.map(({ path }) => path.split('/').at(-1)!));
+		const isEdit = ({ command }: LearnerAction): boolean =>
+			!!command && !command.hasWritten && writtenPaths(command.line).some((path) => names.has(path.split('/').at(-1)!));
+		const changes = changesSince(input, present, since).filter((one) => !isEdit(one));
+		return t.undoes(changes.map(({ text }) => quote(text))) + t.keeps([...names].map(quote), isInFiles);
 	});
 
 	function show(): void {

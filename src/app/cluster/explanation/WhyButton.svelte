@@ -3,6 +3,7 @@
 	import { untrack } from 'svelte';
 	import { chainKey, type Problem, type UserInput } from '../../../core/view/diagnosis/problem.ts';
 	import type { DiagnosisTexts } from '../../../languages/en/diagnosis.ts';
+	import { OWN_WORK } from '../../simulation/autoplay/lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Popover from '../../ui/widgets/Popover.svelte';
@@ -51,7 +52,7 @@
 
 	function goBack(input: UserInput): void {
 		leave();
-		void session.time.undo(input.t);
+		void OWN_WORK.request().then((work) => work.goBack(session, input.t));
 	}
 </script>
 

@@ -1,3 +1,4 @@
+import type { UndoableAction } from '../../../core/lesson/guide/undoable-action.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { reviveView } from '../../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
@@ -209,7 +210,22 @@ export class TimeMachine {
 	 * @param until if given, rewinds to before the last action up to this virtual time
 	 * @returns false if there's nothing to undo
 	 */
-	async undo(until?: number): Promise<boolean> {
+	undo(until?: number): Promise<boolean> {
+		return this.rewind(until, (last) => last);
+	}
+
+	/**
+	 * Rewinds to a point in the recording, and keeps the rest as a branch.
+	 * @returns false if nothing can be undone
+	 */
+	rewindTo(point: UndoableAction): Promise<boolean> {
+		return this.rewind(undefined, () => point);
+	}
+
+	private async rewind(
+		until: number | undefined,
+		pointFor: (last: UndoableAction) => UndoableAction
+	): Promise<boolean> {
 		// Save the editor's drafts first, because an unsaved edit is the most recent action.
 		const saving = this.isInPast ? undefined : this.session.files.save();
 		if (saving) await saving;
@@ -218,8 +234,9 @@ export class TimeMachine {
 			const { initial } = session;
 			if (session.stopped) return false;
 			await this.seekNow(Infinity);
-			const action = await this.source.call('lastAction', until);
-			if (!action || session.initial !== initial) return false;
+			const last = await this.source.call('lastAction', until);
+			if (!last || session.initial !== initial) return false;
+			const action = pointFor(last);
 			// Display the earlier state immediately, because replaying the simulation up to it takes a while.
 			await this.seekNow(action.t - 1);
 			const left = await this.branchAt(action.t - 1, action.before);

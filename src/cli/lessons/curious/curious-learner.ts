@@ -6,6 +6,7 @@ import { lookAhead } from '../../../core/lesson/guide/look-ahead.ts';
 import { activityInStep, missingActions } from '../../../core/lesson/guide/missing-actions.ts';
 import { doubtsAt, lookAheadKey, obstacleIn, openCheck, type Obstacle } from '../../../core/lesson/guide/obstacle.ts';
 import { runSolutions, type StepRun } from '../../../core/lesson/guide/solution-run.ts';
+import { ownStartHelps } from '../../../core/lesson/guide/step-start.ts';
 import { waitsIn } from '../../../core/lesson/guide/waits.ts';
 import { solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../core/lesson/run/player.ts';
@@ -112,6 +113,8 @@ export class CuriousLearner {
 	/** The keys of the look-aheads that have ended without reaching the goal. */
 	private readonly inVain = new Set<string>();
 	private readonly verdicts = new Map<string, Verdict>();
+	/** The indexes of the steps that the learner has taken back to their own start. */
+	private readonly restarted = new Set<number>();
 	private hasFailedTest = false;
 	/** How often the learner has gone back to before a blamed input. */
 	blames = 0;
@@ -214,12 +217,19 @@ export class CuriousLearner {
 		return true;
 	}
 
-	private restore({ kind, blame }: Obstacle): void {
+	private restore(obstacle: Obstacle): void {
+		const { play, lesson, index } = this;
+		const { kind, blame } = obstacle;
 		this.restores.push(kind);
-		this.use(blame ? this.play.undo(blame.backTo) : TerminalPlay.at(this.lesson, this.index));
-		if (!blame) return;
-		this.blames++;
-		this.play.enter(blame.step);
+		if (blame) {
+			// A learner who is told to check their files takes their edits back.
+			this.use(blame.isInFiles ? play.undo(blame.backTo) : play.goBack(blame.backTo));
+			this.blames++;
+			this.play.enter(blame.step);
+		} else if (ownStartHelps(obstacle, lesson, play.facts, this.restarted.has(index))) {
+			this.restarted.add(index);
+			this.use(play.restartStep());
+		} else this.use(TerminalPlay.at(lesson, index));
 	}
 
 	/** Returns the notice that the page shows once its copies have finished. */

@@ -1,5 +1,7 @@
 import { milestonesIn, type Milestone, type TracedFacts } from '../../../core/lesson/guide/learner-actions.ts';
 import { environmentBefore } from '../../../core/lesson/guide/missing-actions.ts';
+import { readFiles, saveAgain, writtenSince } from '../../../core/lesson/guide/own-files.ts';
+import { hasTypedBefore, ownStart } from '../../../core/lesson/guide/step-start.ts';
 import { lastUndoableAction, rewoundTo } from '../../../core/lesson/guide/undoable-action.ts';
 import { waitsIn } from '../../../core/lesson/guide/waits.ts';
 import type { Action, Lesson, LessonCommand } from '../../../core/lesson/lesson-types.ts';
@@ -21,7 +23,7 @@ export class TerminalPlay extends LessonPlay {
 	private readonly moments: Milestone[] = [];
 	private seen = 0;
 
-	/** Starts a lesson at a step, as "Restart this step" does. */
+	/** Starts a lesson at a step, as "Start from our solution" does. */
 	static at(lesson: Lesson, index: number): TerminalPlay {
 		const play = new TerminalPlay(lesson);
 		playNow(playSteps(lesson, index, play.machines, play.runner));
@@ -51,6 +53,24 @@ export class TerminalPlay extends LessonPlay {
 		const recording = this.world.recording();
 		const action = lastUndoableAction(recording, this.world.view.commands, until)!;
 		return new TerminalPlay(this.lesson, rewoundTo(recording, action));
+	}
+
+	/** Like `undo`, but saves the learner's files again, as a trouble box's way back does. */
+	goBack(until: number): TerminalPlay {
+		const work = { inputs: this.world.recording().inputs, commands: this.world.view.commands, lesson: this.lesson };
+		const play = this.undo(until);
+		playNow(saveAgain(playNow(readFiles(writtenSince(until, work), this.machines)), play.machines));
+		return play;
+	}
+
+	/** Returns a new play at the learner's own start of the current step, as "Restart this step" does. */
+	restartStep(): TerminalPlay {
+		const recording = this.world.recording();
+		const index = this.runner.state.current;
+		const start = ownStart(recording.inputs, this.lesson, index)!;
+		const play = new TerminalPlay(this.lesson, rewoundTo(recording, start));
+		if (!hasTypedBefore(recording.inputs, start)) play.type(environmentBefore(this.lesson, index));
+		return play;
 	}
 }
 

@@ -1,5 +1,5 @@
 // Tries on copies of the cluster whether an input is to blame. The page only says "You did that" after such a trial.
-import { isFileInput } from '../../world/file-inputs.ts';
+import { isFileInput, isSameLocation } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { ClusterView, CommandView } from '../../view/cluster.ts';
 import { diagnoseHang } from '../../view/diagnosis/hangs.ts';
@@ -14,6 +14,7 @@ import { onlyLooks } from '../script/command-effects.ts';
 import { milestonesIn } from './learner-actions.ts';
 import { leftOver, type RemainingWork } from './left-over.ts';
 import { activityInStep, ENVIRONMENT, environmentBefore, missingActions } from './missing-actions.ts';
+import { readFiles, saveAgain, writtenSince, type OwnFile } from './own-files.ts';
 import { lastUndoableAction, rewoundTo } from './undoable-action.ts';
 
 export interface Trial {
@@ -34,9 +35,10 @@ export type Verdict =
 	| { is: 'harmless' }
 	/**
 	 * The step can be finished from just before `backTo`, which is the suspect's time or an earlier one. `isBlocked` is
-	 * false if it can also be finished from the present.
+	 * false if it can also be finished from the present. `isInFiles` is true if it takes a correction of the files that
+	 * the learner has written since, which going back saves again.
 	 */
-	| { is: 'guilty'; suspect: number; backTo: number; isBlocked: boolean }
+	| { is: 'guilty'; suspect: number; backTo: number; isBlocked: boolean; isInFiles: boolean }
 	| { is: 'unproven' };
 
 /** The most suspects that a trial tries. Each takes a replay of the lesson so far. */
@@ -58,6 +60,10 @@ export function* tryBlame(trial: Trial, present: TestWorld, copyWorld: WorldCopi
 		!visited && present.runner.lesson.steps[i]!.isSideTrip ? i : []
 	);
 	const route = [...present.runner.lesson.steps.keys()].filter((i) => i <= trial.step && !passedOver.includes(i));
+	const work = { inputs: recording.inputs, commands, lesson: present.runner.lesson };
+	const files = yield* readFiles(writtenSince(0, work), present.machines);
+	const filesSince = (t: number): OwnFile[] =>
+		writtenSince(t, work).flatMap((place) => files.filter((file) => isSameLocation(file, place)));
 	const isBlocked = invariant !== undefined || trial.isStuck === true || !(yield* canFinish(present, route, copyWorld));
 	if (!isBlocked && !trial.mattersLater) return { is: 'harmless' };
 	const before = (t: number): Play<TestWorld> =>
@@ -70,9 +76,14 @@ export function* tryBlame(trial: Trial, present: TestWorld, copyWorld: WorldCopi
 			if (!(yield* holdsIn(yield* before(t), invariant))) continue;
 			culprit = suspect;
 		}
+		const guilty = { is: 'guilty', suspect: culprit ?? suspect, isBlocked } as const;
+		const copy = yield* before(t);
+		const hasSaved = (yield* saveAgain(filesSince(t), copy.machines)).length > 0;
+		if (yield* canFinish(copy, route, copyWorld)) return { ...guilty, backTo: t, isInFiles: false };
+		// A copy without the learner's edits stands for one in which they've corrected their files.
 		for (const backTo of new Set([t, startOfEdits(recording, commands, t)]))
-			if (yield* canFinish(yield* before(backTo), route, copyWorld))
-				return { is: 'guilty', suspect: culprit ?? suspect, backTo, isBlocked };
+			if ((hasSaved || backTo < t) && (yield* canFinish(yield* before(backTo), route, copyWorld)))
+				return { ...guilty, backTo, isInFiles: filesSince(backTo).length > 0 };
 	}
 	return { is: 'unproven' };
 }
@@ -88,10 +99,7 @@ function* holdsIn(copy: TestWorld, invariant: Invariant): Play<boolean> {
 	return yield* tryInvariant(invariant, copy);
 }
 
-/**
- * Returns when the learner began the edits that lead up to the command at `t`, or `t` if there are none. Going back to
- * just before a deploy would leave the mistake in the file.
- */
+/** Returns when the learner began the edits that lead up to the command at `t`, or `t` if there are none. */
 function startOfEdits({ inputs }: Recording, commands: readonly CommandView[], t: number): number {
 	const earlier = commands.filter(({ at, line }) => at < t && !onlyLooks(line));
 	const lastChange = Math.max(

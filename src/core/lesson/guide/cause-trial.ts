@@ -6,6 +6,7 @@ import { firstRunningMachine } from '../../view/running.ts';
 import type { Play } from '../run/player.ts';
 import type { TestWorld, WorldCopier } from '../run/test-alone.ts';
 import { MAX_SUSPECTS, replay } from './blame-trial.ts';
+import { readFiles, saveAgain, writtenSince } from './own-files.ts';
 import { lastUndoableAction, rewoundTo } from './undoable-action.ts';
 
 /** How long a copy runs on for a problem to show, in virtual ms. */
@@ -18,7 +19,7 @@ const EFFECT_MS = 40_000;
  */
 export function* tryCauses(
 	problems: readonly Problem[],
-	present: Pick<TestWorld['machines'], 'cluster' | 'recording'>,
+	present: Pick<TestWorld['machines'], 'cluster' | 'recording' | 'readFile' | 'writeFile'>,
 	copyWorld: WorldCopier
 ): Play<Problem[]> {
 	const recording = present.recording();
@@ -31,7 +32,9 @@ export function* tryCauses(
 		for (const problem of suspects.slice(0, MAX_SUSPECTS)) {
 			const action = lastUndoableAction(recording, commands, suspectOf(problem)!.t);
 			if (!action) continue;
+			const files = yield* readFiles(writtenSince(action.t, { inputs: recording.inputs, commands }), present);
 			const copy = yield* replay(rewoundTo(recording, action), copyWorld);
+			yield* saveAgain(files, copy.machines);
 			yield* showSymptom(problem.chain[0]!, copy, visitors.has(problem.chain[0]!.name));
 			if (diagnose(copy.machines.cluster, copy.machines.events).some(({ chain }) => keys.includes(chainKey(chain))))
 				continue;

@@ -34,6 +34,8 @@ export interface Blame {
 	input: UserInput;
 	/** The virtual time to go back to. It's before the input's if more has to be undone, such as the edits before a deploy. */
 	backTo: number;
+	/** True if the learner's files, which going back keeps, need a correction as well. */
+	isInFiles: boolean;
 	/** The index of the step that the learner was in at that time. */
 	step: number;
 }
@@ -191,13 +193,17 @@ function judged(
 	return {
 		kind: kind === 'later' && verdict.isBlocked ? 'blocking' : kind,
 		problem,
-		blame: blameOn(problem.input, verdict.backTo, facts)
+		blame: blameOn(problem.input, verdict, facts)
 	};
 }
 
-function blameOn(input: UserInput, backTo: number, { timeline: { moments } }: StepFacts): Blame {
+function blameOn(
+	input: UserInput,
+	{ backTo, isInFiles }: Pick<Blame, 'backTo' | 'isInFiles'>,
+	{ timeline: { moments } }: StepFacts
+): Blame {
 	const entry = moments.findLast(({ kind, t, seq }) => kind === 'step' && t <= backTo && seq < input.seq);
-	return { input, backTo, step: Number(entry?.text ?? 1) - 1 };
+	return { input, backTo, isInFiles, step: Number(entry?.text ?? 1) - 1 };
 }
 
 const newestFirst = (times: number[]): number[] => [...new Set(times)].sort((a, b) => b - a).slice(0, MAX_SUSPECTS);
@@ -227,7 +233,7 @@ function brokenObstacle(
 	const { seq, t, text, command } = undone.findLast((one) => !isInSolution(lesson, one)) ?? undone.at(-1)!;
 	const problem = damageIn(lesson, index, facts).find((one) => one.input.t === t);
 	const input = problem?.input ?? { seq, t, text, isFault: !command };
-	return { ...obstacle, ...(problem && { problem }), blame: blameOn(input, verdict.backTo, facts) };
+	return { ...obstacle, ...(problem && { problem }), blame: blameOn(input, verdict, facts) };
 }
 
 /** Returns true if the solution ends the step without this problem, and has the object that it's about. */

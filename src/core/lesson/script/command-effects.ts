@@ -53,6 +53,22 @@ export const programsIn = memoized((line: string): { name: string; args: string[
 	return programs;
 });
 
+/** Returns the paths that a line may write text to, with a redirection, `tee` or `sed -i`. */
+export const writtenPaths = memoized((line: string): string[] => {
+	const paths = programsIn(line).flatMap(({ name, args }) => {
+		const operands = args.filter((word) => !word.startsWith('-'));
+		if (name === 'tee') return operands;
+		// The first operand of sed is its script.
+		return name === 'sed' && args.some((word) => /^(?:-[a-zA-Z]*i|--in-place)/.test(word)) ? operands.slice(1) : [];
+	});
+	const visit = (node: SyntaxNode): void => {
+		if (node.type === 'Redirect' && /^&?>[>|]?$/.test(node.operator) && node.target) paths.push(node.target.value);
+		forEachChild(node, visit);
+	};
+	visit(parse(line));
+	return paths.filter((path) => !path.startsWith('/dev/'));
+});
+
 /**
  * Returns true if a line only needs a docker client, so that it does the same on any computer whose client points at the
  * engine. `sudo docker` doesn't count, because sudo drops the variables that choose the engine.

@@ -125,7 +125,7 @@ export const lesson = {
 			assisted: 'Marks this step as assisted',
 			noPoints: 'This step then gives no points in your homework',
 			noSolution: "There's nothing to show",
-			played: 'Runs its commands for you',
+			played: 'Runs our solution for you',
 			last: 'This is the last step'
 		},
 		kept: {
@@ -133,6 +133,7 @@ export const lesson = {
 			text: 'Your earlier work is still saved.',
 			back: 'Go back to it'
 		},
+		copied: (files: readonly string[]): string => `What you wrote is saved as ${files.join(', ')}.`,
 		startedOver: {
 			title: (era: string): string => `The machines now run Docker ${era}.`,
 			text: 'Your old machines are still saved.',
@@ -161,7 +162,7 @@ export const lesson = {
 		skipping: "Running this step's commands…",
 		skipped: 'You skipped this step, so its commands ran automatically. Restart the step to do it yourself.',
 		restarted:
-			"The machines have restarted, and the commands of the skipped steps ran automatically. Otherwise, the next step wouldn't work.",
+			"The machines have restarted with our solutions to the earlier steps. Otherwise, the next step wouldn't work.",
 		gone: (name: string, title: string): string =>
 			`This lesson doesn't have a step called "${name}" any more. The closest match is "${title}".`,
 		noLessons: 'This copy of Swarmlab has no lessons.',
@@ -170,7 +171,7 @@ export const lesson = {
 		progress: 'Steps in this lesson',
 		jumpTitle: (title: string): string => `Go to "${title}"?`,
 		jumpText:
-			'The machines will restart, and the commands from the earlier steps will run automatically. You can get your work back later.',
+			'The machines will restart, and our solutions to the earlier steps will run. You keep a copy of your files, and can get your work back later.',
 		jumpYes: 'Restart machines',
 		playText: "You haven't finished this step, so our own solution will run on your machines.",
 		playYes: 'Run the solution',

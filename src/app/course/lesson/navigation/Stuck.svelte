@@ -11,7 +11,7 @@
 	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { giveUp, tryAnother } from '../incident/actions.ts';
 	import { incidentTexts } from '../incident/texts.ts';
-	import { restartAt } from './restart.ts';
+	import { restartAt, restartStep } from './restart.ts';
 
 	interface Props {
 		session: Session;
@@ -67,7 +67,7 @@
 {/if}
 {#if lessonNav.isSimulated}
 	{@render row('undo', t.stuck.undo, last?.text ?? t.stuck.nothingDone, last && (() => session.time.undo()))}
-	{@render row('again', incident?.again ?? t.again, t.stuck.kept, () => restartAt(app, lessonNav.step))}
+	{@render row('again', incident?.again ?? t.again, t.stuck.kept, () => restartStep(app))}
 	{#if !incident && !lessonNav.isPractice}{@render row('step-back', t.stuck.lesson, '', () =>
 			restartAt(app, first)
 		)}{/if}

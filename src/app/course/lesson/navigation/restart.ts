@@ -1,19 +1,24 @@
 import type { Blame } from '../../../../core/lesson/guide/obstacle.ts';
+import { OWN_WORK } from '../../../simulation/autoplay/lazy.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
+import type { KeptWork } from '../../../state/lesson-navigator.svelte.ts';
+import { copiesText } from '../../../state/notices.svelte.ts';
 
-/** Restarts the lesson at a step, and shows a notice that lets the learner undo the restart. */
+/** Restarts the machines, and plays our solutions up to a step. A notice lets the learner undo that. */
 export async function restartAt(app: AppState, index: number): Promise<void> {
-	const { lessonNav } = app;
-	if (index === 0 && lessonNav.otherEra) return startOver(app);
-	const goBack = await (lessonNav.lesson?.project && index > 0 && index === lessonNav.step
-		? rewindStep(app)
-		: lessonNav.restart(index));
-	if (goBack) offerBranch(app, goBack);
+	if (index === 0 && app.lessonNav.otherEra) return startOver(app);
+	offerBranch(app, await app.lessonNav.restart(index));
+}
+
+/** Returns to the learner's own start of the current step. A notice lets them undo that. */
+export async function restartStep(app: AppState): Promise<void> {
+	if (app.lessonNav.step === 0) return restartAt(app, 0);
+	offerBranch(app, await app.lessonNav.restartStep());
 }
 
 /**
- * Rewinds to just before one of the learner's actions, and shows the step in which they performed it. If that step was
- * complete by then, continues with the next one.
+ * Rewinds to just before one of the learner's actions, but keeps their files, and shows the step in which they performed
+ * it. If that step was complete by then, continues with the next one.
  * @param title the title of the notice that offers to undo this
  */
 export async function goBackTo(app: AppState, blame: Blame, title: string): Promise<void> {
@@ -21,42 +26,33 @@ export async function goBackTo(app: AppState, blame: Blame, title: string): Prom
 	const { session, step } = lessonNav;
 	if (!session) return;
 	const { time } = session;
+	const { goBack } = await OWN_WORK.request();
 	const { id } = time.branches.current;
 	const show = (index: number): void => lessonNav.showStep((lessonNav.targetStep = index), 'replace');
 	if (blame.step !== step) show(blame.step);
 	// Clusters that several labs share can't be rewound.
-	if (!(await time.undo(blame.backTo))) return restartAt(app, step);
+	if (!(await goBack(session, blame.backTo))) return restartAt(app, step);
 	const left = time.branches.others.find((branch) => branch.id === id);
 	if (lessonNav.session !== session || !left) return;
 	if (blame.step < step && lessonNav.guide.canLeave) await lessonNav.goToStep(lessonNav.nextIndex!);
-	offerBranch(app, () => time.switchTo(left).then(() => show(step)), title);
+	offerBranch(app, { copies: [], goBack: () => time.switchTo(left).then(() => show(step)) }, title);
 }
 
-/** Shows a notice with a button that returns to the branch that the learner has just left. */
-function offerBranch({ notices, settings }: AppState, goBack: () => Promise<void>, title?: string): void {
-	const { back, ...texts } = { ...settings.t.step.kept, ...(title && { title }) };
+/** Shows a notice that names the copies of the learner's files, with a button that returns to the branch that they've left. */
+function offerBranch({ notices, settings }: AppState, { copies, goBack }: KeptWork, title?: string): void {
+	if (!goBack && copies.length === 0) return;
+	const { kept, copied } = settings.t.step;
 	const run = (): void => {
 		notices.note = undefined;
-		void goBack();
+		void goBack?.();
 	};
-	notices.note = { tone: 'plain', ...texts, isAboutStep: true, action: { text: back, run } };
-}
-
-/**
- * Rewinds to the time when the learner last entered the step. Projects restart this way, because autoplaying earlier
- * steps would replace the learner's own design.
- * @returns a function that undoes the rewind
- */
-async function rewindStep({ lessonNav: { session, step } }: AppState): Promise<(() => Promise<void>) | undefined> {
-	const state = session?.facts.presentLesson?.steps[step];
-	if (!session || !state) return undefined;
-	const { time } = session;
-	const { id } = time.branches.current;
-	await time.seek(state.enteredAt);
-	await time.branchIfInPast();
-	session.changed();
-	const left = time.branches.others.find((branch) => branch.id === id);
-	return left && (() => time.switchTo(left));
+	notices.note = {
+		tone: 'plain',
+		title: title ?? kept.title,
+		text: copiesText(copies, copied) || kept.text,
+		isAboutStep: true,
+		...(goBack && { action: { text: kept.back, run } })
+	};
 }
 
 /** Jumps to the challenge, or back to the first step. Asks for confirmation if this costs points in an assignment. */

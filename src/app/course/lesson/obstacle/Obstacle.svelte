@@ -2,12 +2,13 @@
 <script lang="ts">
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import type { Obstacle } from '../../../../core/lesson/guide/obstacle.ts';
+	import { ownStartHelps } from '../../../../core/lesson/guide/step-start.ts';
 	import { DIAGNOSIS_TEXTS } from '../../../cluster/explanation/diagnosis-texts.ts';
 	import ProblemNote from '../../../cluster/explanation/ProblemNote.svelte';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../state/app-state.svelte.ts';
-	import { goBackTo, restartAt } from '../navigation/restart.ts';
+	import { goBackTo, restartAt, restartStep } from '../navigation/restart.ts';
 	import { OBSTACLE_TEXTS } from './texts.ts';
 
 	interface Props {
@@ -25,11 +26,17 @@
 	let { kind, invariant = -1, problem, blame, isPending } = $derived(obstacle);
 	let broken = $derived(lessonNav.guide.step.always?.[invariant]?.broken);
 	let remark = $derived(kind === 'blocking' || kind === 'asked' || kind === 'broken' ? '' : (t?.[kind] ?? ''));
+	let isOwnStart = $derived.by(() => {
+		const { cluster, timeline } = session.facts.present;
+		const facts = { cluster, timeline, lessonState: session.facts.presentLesson };
+		return ownStartHelps(obstacle, lessonNav.lesson!, facts, lessonNav.guide.step.id in session.notes.restarted);
+	});
 
 	function restore(): void {
 		// Move the focus first, because the button is about to be removed.
 		document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true });
-		void (blame ? goBackTo(app, blame, t!.wentBack) : restartAt(app, lessonNav.step));
+		if (blame) void goBackTo(app, blame, t!.wentBack);
+		else void (isOwnStart ? restartStep(app) : restartAt(app, lessonNav.step));
 	}
 </script>
 
@@ -42,6 +49,7 @@
 					{session}
 					problem={{ chain: problem?.chain ?? [], input: blame?.input }}
 					backTo={blame?.backTo}
+					isInFiles={blame?.isInFiles}
 					{remark}
 					when={blame && blame.step !== lessonNav.step ? t.toStep(blame.step + 1) : ''}
 					onback={restore}
@@ -51,9 +59,9 @@
 			{:else if remark}<p>{remark}</p>{/if}
 			{#if !blame && !isPending}
 				<button class="button small" disabled={session.time.isChanging} onclick={firstClick(restore)}>
-					{settings.t.step.again}
+					{isOwnStart ? settings.t.step.again : t.useOurs}
 				</button>
-				<p class="how">{t.howRestart + kept}</p>
+				<p class="how">{(isOwnStart ? t.howRestart : t.howOurs) + kept}</p>
 			{/if}
 		</div>
 	</div>
