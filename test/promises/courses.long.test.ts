@@ -32,7 +32,8 @@ describe.each([
 	['0.3.0', 55],
 	['1.0.0', 66],
 	['1.7.0', 66],
-	['1.14.0', 66]
+	['1.14.0', 66],
+	['1.21.0', 70]
 ])('the course of %s', (version, count) => {
 	const { files, course } = findLessons([unpacked(version)]);
 	const ids = [...new Set(files.map(({ id }) => id))];
