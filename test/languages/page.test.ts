@@ -61,6 +61,7 @@ import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 const ARGUMENTS: Readonly<Record<string, unknown[]>> = {
 	'.breaking.look.obstacle': [{ why: 'down', machine: 'wrk1' }],
 	'.inEditor.odd': ['1.', true],
+	'.step.copied': [['1', '2']],
 	'.inEditor.at': ['', 2],
 	'.classes.solutions': [['1', '2'], 2],
 	'.classes.answers.names': [['1', '2']],
