@@ -101,7 +101,7 @@ it(
 		for (const [lesson, counts] of Object.entries(reloads)) {
 			await open(`${lesson}/reload`);
 			await page.getByRole('tab', { name: 'Browser' }).click();
-			const address = page.locator('#terminal').getByRole('textbox').last();
+			const address = page.locator('input[inputmode=url]');
 			const requests = "docker service logs web 2>&1 | grep -F 'GET /?one' | cut -d. -f2";
 			for (let loads = 1; loads <= 4; loads++) {
 				await address.fill('mgr1:8080/?one');
