@@ -52,6 +52,16 @@ export function taskErrors({ services, tasks }: Snapshot): string[] {
 	});
 }
 
+/** Says why an invariant's site gave no answer, and which ports the author may have meant. */
+export function failedRequest(site: string, { visitors, services }: Snapshot): string[] {
+	const why = visitors.at[site]?.why;
+	const ports = Object.entries(services).flatMap(([name, { ports }]) => ports.map((port) => `${port} (${name})`));
+	return [
+		`The request to \`${site}\` failed${why ? ` (${why})` : ''}, although \`that\` is true.`,
+		...indented([ports.length > 0 ? `Published ports: ${ports.join(', ')}.` : 'No service publishes a port.'])
+	];
+}
+
 /** Lists the subexpressions that make a CEL expression false, with the values that they read. */
 export function falseParts(expression: string, now: Snapshot, before: Snapshot): string[] {
 	const scope = { ...now, ...withEarlierSteps(expression, now, before), before };

@@ -1,9 +1,9 @@
-import { snapshotFor } from '../../core/lesson/expressions/evaluate.ts';
+import { holds, snapshotFor } from '../../core/lesson/expressions/evaluate.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { ActionResult } from '../../core/lesson/run/player.ts';
-import { failedCommands, falseParts, indented, taskErrors } from './explain.ts';
+import { failedCommands, failedRequest, falseParts, indented, taskErrors } from './explain.ts';
 import { testFigures } from './figures.ts';
 import { failedDirectives, shownLines, unusedChanges } from './files.ts';
 import { lintIncident, testVariant } from './incident.ts';
@@ -406,12 +406,17 @@ function describeOpenGoals(
 	const left = checksOf(step).flatMap((check, i) =>
 		checks[i]!.passed || (check.test && i !== failure?.goal) ? [] : [{ ...check, say: htmlToText(checks[i]!.say) }]
 	);
+	const broken = falseInvariants.map((one) => {
+		const silentSite = holds(one.that, now, before) ? one.site : undefined;
+		return { ...one, silentSite, that: silentSite ? `site: ${silentSite}` : one.that, say: htmlToText(one.broken) };
+	});
 	return [
-		[...left, ...falseInvariants.map((one) => ({ ...one, say: htmlToText(one.broken) }))]
-			.map(({ line, that, say }) => `line ${line} \`${that}\`${say && ` (${say})`}`)
-			.join('; '),
+		[...left, ...broken].map(({ line, that, say }) => `line ${line} \`${that}\`${say && ` (${say})`}`).join('; '),
 		...indented([
 			...left.flatMap((check) => falseParts(check.that, snapshotFor(check, now, before), before)),
+			...broken.flatMap(({ that, silentSite }) =>
+				silentSite ? failedRequest(silentSite, now) : falseParts(that, now, before)
+			),
 			...failedCommands([...played, ...(failure?.played ?? [])]),
 			...taskErrors(now)
 		])

@@ -6,6 +6,7 @@ import type { Definitions } from '../expressions/definitions.ts';
 import { FENCES } from './fences.ts';
 import { isFileFence, readFileFence } from '../files/file-fences.ts';
 import { gateProblem } from './gates.ts';
+import { warnOfIgnoredFences } from './ignored-fences.ts';
 import { inheritInvariants } from './invariants.ts';
 import { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
@@ -56,6 +57,7 @@ export class BodyParser {
 			else if (part.type !== 'fence') this.addProse(part.text);
 			else if (!this.mistakes.recover(() => this.readFence(part))) this.stepsWithErrors.add(this.step);
 		}
+		warnOfIgnoredFences(parts, this.mistakes);
 		for (const [id, line] of this.formerIds) {
 			if (this.ids.has(id)) this.mistakes.report(line, `\`was\` names \`${id}\`, but a step still has this ID.`);
 		}

@@ -25,7 +25,12 @@ export function readInvariant({ text, line, step, markdown, mistakes, yaml: { de
 }
 
 function readSite(yaml: YamlBlock): string {
-	const site = String(yaml.get('site'));
+	const site = String(yaml.get('site') ?? '');
+	if (site === '')
+		return yaml.fail('site', '`site` is empty. Write the published port, such as `8080`, or remove the key.');
+	const [, published] = /^(\d+):\d+(?:\/|$)/.exec(site) ?? [];
+	if (published)
+		return yaml.fail('site', `\`site\` only takes the published port. Write \`${published}\`, not \`${site}\`.`);
 	const problem = '`site` must be a port or an address that `visitors` accepts, such as `8080` or `shop.test/menu`.';
 	try {
 		// The site becomes part of a command line, so it can't have characters that mean something to the shell.
