@@ -34,7 +34,8 @@ export function blockerOf(
 
 /**
  * Returns the visible blocks of a step. Blocks after an open prediction or `after` condition are hidden, because they
- * could reveal the result. As an exception, a prediction doesn't hide the next fault button if that button is a repair.
+ * could reveal the result. As an exception, a prediction doesn't hide the next fault button if that button is a repair
+ * and doesn't have to wait for a goal.
  */
 export function visibleBlocks(
 	step: Step,
@@ -47,7 +48,8 @@ export function visibleBlocks(
 	if (!blocker) return blocks;
 	if ('awaited' in blocker) return blocks.slice(0, blocker.from);
 	const end = blocks.indexOf(blocker) + 1;
-	const next = blocks.slice(end).find(({ type }) => type === 'fault');
+	const later = step.gates?.find(({ from, awaited }) => from >= end && awaited.type === 'goal');
+	const next = blocks.slice(end, later?.from).find(({ type }) => type === 'fault');
 	return next?.type === 'fault' && isRepair(next.text) ? [...blocks.slice(0, end), next] : blocks.slice(0, end);
 }
 

@@ -7,7 +7,7 @@ import {
 	type Lesson,
 	type Prediction
 } from '../../core/lesson/lesson-types.ts';
-import { brokenInvariant, isDown } from '../../core/lesson/run/step-state.ts';
+import { brokenInvariant, isDown, isFinished } from '../../core/lesson/run/step-state.ts';
 import type { CommandView } from '../../core/view/cluster.ts';
 import { answerDueAt } from '../catalog/answer-due.ts';
 import { closingOf } from '../catalog/closing.ts';
@@ -57,6 +57,10 @@ export class Guide {
 	});
 	/** True if all of the step's goals have been reached. */
 	readonly isDone = $derived(this.state?.done ?? false);
+	/** True if the lesson is finished, so that experiments no longer take anything away from this step. */
+	readonly isFinished = $derived.by(() =>
+		isFinished(this.lesson, this.position.step, this.session.facts.presentLesson)
+	);
 	/** Set if the learner had reached `all` or `some` of the step's goals when it began, or had run its `commands`. */
 	readonly ahead = $derived.by(() => {
 		const { wasAhead, checks = [] } = this.state ?? {};
@@ -159,24 +163,29 @@ export class Guide {
 	 */
 	private readonly leftOver = $derived.by(() => {
 		const { position } = this;
-		if (!this.isDone || !position.isSimulated || this.lesson.incident)
+		if (!this.isDone || this.isFinished || !position.isSimulated || this.lesson.incident)
 			return { undone: [], actions: [], running: undefined };
 		return GUIDANCE.current?.leftOver(this.lesson, position.step, this.present);
 	});
 	/** The indexes of goals that were reached but no longer hold. */
 	readonly undone = $derived<readonly number[]>(this.leftOver?.undone ?? []);
 	/** True if a goal or an invariant has been lost since the step was done. */
-	private readonly isLost = $derived(this.undone.length > 0 || this.broken >= 0);
+	private readonly isLost = $derived(!this.isFinished && (this.undone.length > 0 || this.broken >= 0));
 	/** The actions that later steps may need, and that the page offers to run. */
 	readonly offered = $derived.by<readonly Action[]>(() =>
 		this.hold && !('awaited' in this.hold && this.hold.awaited.type === 'branch')
 			? []
 			: (this.leftOver?.actions.filter((action) => GUIDANCE.current?.isOffered(this.step, action)) ?? [])
 	);
-	/** The step's repairs that are hidden behind an open question, although their faults have been injected. */
+	/**
+	 * The step's repairs that are hidden behind an open question, although their faults have been injected. A question that
+	 * only appears after a goal has none, because it's about the cluster with that fault.
+	 */
 	readonly repairs = $derived.by(() => {
 		const faults = this.faults.map(({ text }) => text);
-		return (this.isAsked ? (GUIDANCE.current?.missingRepairs(this.step, faults) ?? []) : []).filter(
+		const asked = this.step.blocks.indexOf(this.open.findLast(({ type }) => type === 'predict')!);
+		const isIntended = this.step.gates?.some(({ from, awaited }) => from <= asked && awaited.type === 'goal');
+		return (this.isAsked && !isIntended ? (GUIDANCE.current?.missingRepairs(this.step, faults) ?? []) : []).filter(
 			(text) => !this.open.some((block) => block.type === 'fault' && block.text === text)
 		);
 	});
@@ -207,7 +216,7 @@ export class Guide {
 		this.isDone && this.leftOver !== undefined && !this.isLost && (this.goalCount > 0 || !this.isAsked)
 	);
 	/** True if the goals are reached, and there's nothing left to do or see. */
-	readonly isOver = $derived(this.canLeave && !this.todo && !(this.state && isDown(this.state)));
+	readonly isOver = $derived(this.canLeave && !this.todo && (this.isFinished || !(this.state && isDown(this.state))));
 	/** True if all goals are reached but some text is still hidden. The learner can then choose to reveal it. */
 	readonly canUnfold = $derived(
 		this.isDone && this.hold !== undefined && 'awaited' in this.hold && this.hold.awaited.type !== 'branch'

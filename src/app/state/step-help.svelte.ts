@@ -2,6 +2,7 @@ import type { Trial } from '../../core/lesson/guide/blame-trial.ts';
 import type { StepFacts } from '../../core/lesson/guide/learner-actions.ts';
 import type { Obstacle } from '../../core/lesson/guide/obstacle.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { isFinished } from '../../core/lesson/run/step-state.ts';
 import { OBSTACLES } from '../simulation/autoplay/lazy.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 
@@ -29,10 +30,11 @@ export class StepHelp {
 
 	constructor(private readonly position: LessonPosition) {}
 
-	/** Undefined until the learner has done something in a simulated cluster. */
+	/** Undefined until the learner has done something in a simulated cluster, and once they've finished the lesson. */
 	private readonly context = $derived.by(() => {
 		const { lesson, session, step, isSimulated } = this.position;
 		if (!lesson || !session || !isSimulated || lesson.incident || session.preview) return undefined;
+		if (isFinished(lesson, step, session.facts.presentLesson)) return undefined;
 		const facts = { ...presentFacts(session), events: session.facts.past.events };
 		const obstacles = facts.timeline.commands + facts.timeline.faults > 0 && OBSTACLES.current;
 		if (!obstacles) return undefined;

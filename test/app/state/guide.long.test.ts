@@ -217,6 +217,44 @@ describe('the Next button', () => {
 	});
 });
 
+describe('a finished lesson', () => {
+	const always = fence('always', 'name: web', 'say: Up', 'broken: Down.', 'that: services.web.running >= 1');
+	const keepsRunning = fence('check', 'goal: It runs', 'that: services.web.running >= 1', 'holds: true');
+	const full = lessonOf([always, create, keepsRunning]);
+	const [first, second] = full.steps;
+
+	it.each([
+		['its last step', [first!]],
+		['the last step before a side trip', [first!, { ...second!, isSideTrip: true as const }]]
+	])('stays finished after experiments in %s', (_, steps) => {
+		const learner = new Guided(new LessonPlay({ ...full, steps }));
+		learner.play.enter(0);
+		learner.type('mgr1', CREATE, 30);
+		const look = ({ guide }: Guided): unknown[] => [guide.isOver, guide.canLeave, guide.undone, guide.help.obstacle];
+		for (const line of ['docker service update --force web', 'docker service rm web', 'fault power off wrk1']) {
+			learner.type('mgr1', line, 1);
+			expect(look(learner), line).toEqual([true, true, [], undefined]);
+			learner.wait(40);
+			expect(look(learner), line).toEqual([true, true, [], undefined]);
+		}
+	});
+});
+
+it('only offers a repair under a question if the fault came too early', () => {
+	const cut = fence('check', 'goal: Cut', 'that: "!machines.wrk1.powered"');
+	const solution = fence('solution', '# fault power off wrk1', `mgr1$ ${CREATE}`, '# fault power on wrk1');
+	const later = question.replace('reveal: 1', 'reveal: 2');
+	const repairsOf = (...parts: string[]): unknown[] => {
+		const learner = begin(...parts, create, cut, isRunning, solution);
+		learner.fault('power off wrk1');
+		return [learner.guide.isAsked, learner.guide.repairs];
+	};
+	expect(repairsOf(later)).toEqual([true, ['power on wrk1']]);
+	expect(repairsOf(fence('after', 'goal 1'), later)).toEqual([true, []]);
+	const { guide } = begin(later, create, fence('after', 'goal 2'), fence('fault', 'repair'), cut, isRunning, solution);
+	expect(guide.open.map(({ type }) => type)).toEqual(['predict']);
+});
+
 it("a goal's progress count is only marked as moved once it has changed", () => {
 	const learner = begin(
 		create,

@@ -52,8 +52,10 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 	await finished.waitFor();
 	await page.reload();
 	await finished.waitFor();
-	await run('docker stack rm staff');
-	await finished.waitFor({ state: 'detached' });
+	// A finished lesson stays finished.
+	await run('docker stack rm staff; sleep 2');
+	await waitForFrames(page);
+	expect(await finished.count()).toBe(1);
 });
 
 it("fast-forwards a lesson's setup", { tags: 'full' }, async () => {

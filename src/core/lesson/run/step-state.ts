@@ -1,4 +1,4 @@
-import { checksOf, type Step } from '../lesson-types.ts';
+import { checksOf, mainSteps, type Lesson, type Step } from '../lesson-types.ts';
 import type { LessonState, StepState } from './runner.ts';
 
 /** Returns true if the step is done or is only waiting for its tests. */
@@ -8,6 +8,16 @@ export const seemsDone = (state: StepState | undefined): boolean =>
 /** Returns true if the learner has opened a later step. That needn't be the next one, which may be a side trip. */
 export const hasMovedOn = ({ steps }: Pick<LessonState, 'steps'>, index: number): boolean =>
 	steps.some(({ visited }, later) => visited && later > index);
+
+/**
+ * Returns true if a step is done, and so is the lesson's last step. Nothing that the learner tries afterwards reopens it.
+ * A side trip after the last step is the exception, as long as another one may need its result.
+ */
+export function isFinished(lesson: Lesson, index: number, state: Pick<LessonState, 'steps'> | undefined): boolean {
+	const last = lesson.steps.indexOf(mainSteps(lesson.steps).at(-1)!);
+	if (!state?.steps[index]?.done) return false;
+	return index <= last ? state.steps[last]!.done : index === lesson.steps.length - 1;
+}
 
 /** Returns true if one of the step's invariants is false, even if only for a short gap so far. */
 export const isDown = ({ always = [] }: StepState): boolean => always.some(({ downAt }) => downAt !== undefined);
