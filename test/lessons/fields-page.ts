@@ -1,4 +1,4 @@
-// Generates docs/lessons/fields.md from the types and doc comments of the fields that goal expressions can use.
+// Generates the pages about fields in docs/lessons from the types and doc comments of the fields that goal expressions can use.
 import ts from 'typescript';
 
 const SNAPSHOT = 'src/core/lesson/snapshot/snapshot.ts';
@@ -10,13 +10,14 @@ const PARTS = [
 	'src/core/lesson/snapshot/visitor-facts.ts'
 ];
 
-const HEAD = `<!-- Generated from ${SNAPSHOT}. To update it: npm run fix -->
+const NOTICE = `<!-- Generated from ${SNAPSHOT}. To update it: npm run fix -->`;
+const HEAD = `${NOTICE}
 
 # Fields for goals
 
-These are all the fields that [expressions](goals.md) can read. \`before\` has them as they were when the step began. Read a map by
+These are the fields that [expressions](goals.md) can read. \`before\` has them as they were when the step began. Read a map by
 name, as in \`services.web.running\` or \`services['my-web'].running\`, and search a list with \`tasks.exists(t, t.state == 'failed')\`.
-Times are in virtual seconds.`;
+Times are in virtual seconds. Classic Swarm has [fields of its own](classic-fields.md).`;
 
 /** Shortens a field's comment for a table cell. */
 const cell = (comment: string): string =>
@@ -25,7 +26,8 @@ const cell = (comment: string): string =>
 		.replace(/^True if/, 'Whether')
 		.replace(', in virtual seconds', '');
 
-export function fieldsPage(): string {
+/** Returns the text of each page, by its path. */
+export function fieldsPages(): Record<string, string> {
 	const program = ts.createProgram([SNAPSHOT, TEST, ...PARTS], { noResolve: true, types: [], lib: ['lib.es5.d.ts'] });
 	const checker = program.getTypeChecker();
 	const exported = (file: string, name: string): ts.Type =>
@@ -59,14 +61,25 @@ export function fieldsPage(): string {
 	};
 	const all = exported(SNAPSHOT, 'Snapshot').getProperties();
 	const plain = all.filter((one) => inside(typeOf(one)).length === 0);
-	return `${[
-		HEAD,
-		table(plain),
-		...all.filter((one) => !plain.includes(one)).flatMap((one) => section(one.name, typeOf(one), about(one))),
-		...section(
-			'test',
-			exported(TEST, 'TestFacts'),
-			'Only in incidents, and in goals with a [test](goals.md#challenges).'
+	const classic = all.find(({ name }) => name === 'classic')!;
+	const sections = all.filter((one) => one !== classic && !plain.includes(one));
+	const page = (...parts: string[]): string => `${parts.join('\n\n')}\n`;
+	return {
+		'docs/lessons/fields.md': page(
+			HEAD,
+			table(plain),
+			...sections.flatMap((one) => section(one.name, typeOf(one), about(one))),
+			...section(
+				'test',
+				exported(TEST, 'TestFacts'),
+				'Only in incidents, and in goals with a [test](goals.md#challenges).'
+			)
+		),
+		'docs/lessons/classic-fields.md': page(
+			NOTICE,
+			'# Fields for Classic Swarm',
+			'[Expressions](goals.md) can read these, along with [the other fields](fields.md).',
+			...section(classic.name, typeOf(classic), about(classic))
 		)
-	].join('\n\n')}\n`;
+	};
 }

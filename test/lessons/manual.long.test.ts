@@ -4,15 +4,16 @@ import { CHECK_IDS } from '../../src/cli/lessons/checks.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
 import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 import { parseTranslation } from '../../src/core/lesson/translation/read.ts';
-import { fieldsPage } from './fields-page.ts';
+import { fieldsPages } from './fields-page.ts';
 
 const GUIDE = 'lessons/README.md';
 const read = (path: string): string => readFileSync(path, 'utf8');
 
 it('lists the fields that goals have today, and explains each of them', async () => {
-	const page = fieldsPage();
-	await expect(page).toMatchFileSnapshot('../../docs/lessons/fields.md');
-	expect(page.split('\n').filter((line) => line.endsWith('|  |'))).toEqual([]);
+	for (const [path, page] of Object.entries(fieldsPages())) {
+		await expect(page).toMatchFileSnapshot(`../../${path}`);
+		expect(page.split('\n').filter((line) => line.endsWith('|  |'))).toEqual([]);
+	}
 });
 
 it('explains each check by its number', () => {

@@ -27,11 +27,11 @@ const { saveEditions } = await import('../../src/build/save-editions.ts');
 const { LessonError } = await import('../../src/core/lesson/lesson-error.ts');
 const { descriptionFile, HAS_DESCRIPTION, readDescription } = await import('../harness/api-description/description.ts');
 const { leftOutPage, routesPage } = await import('../harness/left-out.ts');
-const { fieldsPage } = await import('../lessons/fields-page.ts');
+const { fieldsPages } = await import('../lessons/fields-page.ts');
 const { dockerSyntaxSource } = await import('../common/docker-syntax-source.ts');
 
 update('src/common/redaction/docker-syntax.json', dockerSyntaxSource());
-update('docs/lessons/fields.md', fieldsPage());
+for (const [path, text] of Object.entries(fieldsPages())) update(path, text);
 update('docs/reference/left-out.md', leftOutPage().text);
 if (HAS_DESCRIPTION) update('docs/reference/api-routes.md', routesPage(readDescription(descriptionFile('1.50'))).text);
 else console.log("docs/reference/api-routes.md wasn't checked. That needs `npm run test:data`.");

@@ -21,6 +21,8 @@ export interface ReplayWorld extends TestWorld {
 
 /** Creates the worlds for replaying one learner's lesson, counts their events, and limits their memory use. */
 export class ReplayWorlds {
+	/** True while replaying an attempt from another version, whose page may have tried an invariant's site less often. */
+	isOfOtherVersion = false;
 	private readonly worlds = new Set<World>();
 	private closedEvents = 0;
 
@@ -36,7 +38,9 @@ export class ReplayWorlds {
 	open(lesson: Lesson): ReplayWorld {
 		const world = this.createWorld(lessonRecording(lesson));
 		this.worlds.add(world);
-		return { world, runner: attachRunner(world, lesson), machines: new WorldMachines(world) };
+		const runner = attachRunner(world, lesson);
+		if (runner.invariants) runner.invariants.onlyNamedServices = this.isOfOtherVersion;
+		return { world, runner, machines: new WorldMachines(world) };
 	}
 
 	/** Runs a step's or an incident's tests in a world, and closes it. Only one of their copies is open at a time. */

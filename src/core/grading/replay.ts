@@ -93,6 +93,7 @@ export function* replayAttempts(
 			const wanted = ids.filter((step) => counted.includes(step) && !done.includes(currentId(step)));
 			const own = withLessonCluster(recording, fitting[0] ?? lesson);
 			const hasChanged = fitting.length > 0 && attempt.simulation !== SIMULATION_NAME;
+			worlds.isOfOtherVersion = attempt.simulation !== SIMULATION_NAME;
 			const excuse = !isKnown ? 'edition' : hasChanged ? 'simulation' : undefined;
 			for (const step of wanted) {
 				// A changed simulation only excuses steps that the learner actually opened.

@@ -3,6 +3,9 @@ import { checksOf } from '../../../src/core/lesson/lesson-types.ts';
 import { brokenInvariant, isDown } from '../../../src/core/lesson/run/step-state.ts';
 import type { Checker } from './checked-play.ts';
 
+/** Steps whose solution changes a service while a site has no visitors, so that only a copy can show that it answers. */
+const TESTED: Readonly<Record<string, string[]>> = { 'ship-secrets': ['config: tested'] };
+
 /**
  * Checks that invariants cost a learner nothing if they follow the text: none is ever broken, none delays a step's end,
  * and none needs a copy of the cluster in a step that has no tests anyway.
@@ -19,5 +22,5 @@ export const freeInvariants: Checker = ({ lesson, world, runner }) => {
 		if (state.testRound !== undefined && !checks.some(({ test }) => test)) costs.add(`${state.id}: tested`);
 	};
 	world.sim.trace.listen(look);
-	return { afterAction: look, atEnd: () => expect.soft([...costs], lesson.id).toEqual([]) };
+	return { afterAction: look, atEnd: () => expect.soft([...costs], lesson.id).toEqual(TESTED[lesson.id] ?? []) };
 };

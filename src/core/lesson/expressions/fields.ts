@@ -24,6 +24,7 @@ const SWARM: Fields<Snapshot['swarm']> = {
 };
 const MACHINES: Fields<Each<'machines'>> = {
 	up: true,
+	powered: true,
 	installed: true,
 	since: true,
 	swarm: true,

@@ -1,6 +1,7 @@
 // Watches a lesson's invariants. Their conditions are read from the cluster's state. A site is judged by the requests that
 // it gets anyway, so that only a change which nobody has tried since needs a request on a copy.
 import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts';
+import { runningTasks } from '../../view/running.ts';
 import { holds } from '../expressions/evaluate.ts';
 import { faultOf, type Action, type Invariant, type Lesson, type Step } from '../lesson-types.ts';
 import { isSameCommand } from '../script/placeholders.ts';
@@ -19,10 +20,12 @@ export interface InvariantState {
 }
 
 interface SiteRecord {
-	/** The state of the site's services when it last answered, or undefined if it has been in doubt since. */
+	/** The state of the services and containers when the site last answered, or undefined if it has been in doubt since. */
 	provedWith: string | undefined;
 	/** The result of the newest request that hasn't been looked at yet. */
 	news: boolean | undefined;
+	/** True if the site has answered on a copy, and that hasn't been looked at yet. */
+	isTried?: boolean;
 	/** True if the last simulated visitor got no answer. */
 	isFailing: boolean;
 }
@@ -36,6 +39,8 @@ export const isAnswered = ({ failure }: Extract<SeenEvent, { type: 'visit' }>): 
 	!failure || failure.why === 'content';
 
 export class InvariantWatch {
+	/** True to only doubt a site if a service in its condition has changed, as Swarmlab did up to 1.21.0. */
+	onlyNamedServices = false;
 	private readonly sites = new Map<string, SiteRecord>();
 	/** One invariant for each site. Sites are watched in all steps, so that an earlier answer counts. */
 	private readonly withSites: (Invariant & { site: string })[];
@@ -72,16 +77,20 @@ export class InvariantWatch {
 
 	/** Records that each site has answered on a copy of the cluster. */
 	prove(step: Step): void {
-		for (const { site = '' } of step.always ?? []) if (this.sites.has(site)) this.sites.get(site)!.news = true;
+		for (const { site = '' } of step.always ?? [])
+			if (this.sites.has(site)) Object.assign(this.sites.get(site)!, { news: true, isTried: true });
 	}
 
 	/** Returns the state of each of the step's invariants. */
 	update(step: Step, now: Snapshot, before: Snapshot): InvariantState[] {
 		const time = Math.round(now.clock * 1000);
+		const isEarly = this.withSites.length > 0 && this.isTooEarly(now);
 		for (const one of this.withSites) {
 			const record = this.sites.get(one.site)!;
-			if (record.news !== undefined) record.provedWith = record.news ? fingerprintOf(one, now) : undefined;
+			if (record.news === false) record.provedWith = undefined;
+			else if (record.news && (record.isTried || !isEarly)) record.provedWith = this.fingerprintOf(one, now);
 			record.news = undefined;
+			record.isTried = false;
 		}
 		const { always = [] } = step;
 		for (const name of this.downAt.keys()) if (!always.some((one) => one.name === name)) this.downAt.delete(name);
@@ -95,10 +104,30 @@ export class InvariantWatch {
 			}
 			this.downAt.delete(one.name);
 			const watched = this.withSites.find(({ site }) => site === one.site);
-			return watched && !hasVisitors && record!.provedWith !== fingerprintOf(watched, now)
+			return watched && (!hasVisitors || isEarly) && record!.provedWith !== this.fingerprintOf(watched, now)
 				? { needsRequest: true }
 				: {};
 		});
+	}
+
+	/** Returns true if an answer would prove nothing yet, because it may come from a container that's about to stop. */
+	isTooEarly({ tasks }: Snapshot): boolean {
+		if (this.onlyNamedServices) return false;
+		const wanted = new Set(tasks.flatMap(({ id, desired }) => (['shutdown', 'remove'].includes(desired) ? [] : id)));
+		return [...runningTasks(this.view)].some((id) => !wanted.has(id));
+	}
+
+	/** Describes the services and containers that a site may depend on. It keeps answering while they stay the same. */
+	private fingerprintOf(invariant: Invariant, { services, tasks, machines }: Snapshot): string {
+		const all = Object.keys(services);
+		const names = this.onlyNamedServices ? servicesOf(invariant, all) : all;
+		return JSON.stringify([
+			names
+				.map((name) => services[name]!)
+				.map(({ outdated, targets, networks, labels }) => [outdated, targets, networks, labels]),
+			tasks.flatMap(({ id, service, running }) => (running && names.includes(service) ? id : [])),
+			this.onlyNamedServices ? [] : Object.values(machines).map(({ running }) => running)
+		]);
 	}
 
 	private doubt(): void {
@@ -115,15 +144,4 @@ const isPlanned = ({ line }: CommandView, step: Step): boolean =>
 function mayBypassSwarm({ seq, hasEntered, hasActed }: CommandView, view: ClusterView): boolean {
 	const hasSentRequest = (view.requests.at(-1)?.seqs[0] ?? 0) > seq;
 	return hasEntered ?? (hasActed === true && !hasSentRequest);
-}
-
-/** Describes the settings and tasks of an invariant's services. A site that has answered keeps doing so while they stay. */
-function fingerprintOf(invariant: Invariant, { services, tasks }: Snapshot): string {
-	const names = servicesOf(invariant, Object.keys(services));
-	return JSON.stringify([
-		names
-			.map((name) => services[name]!)
-			.map(({ outdated, targets, networks, labels }) => [outdated, targets, networks, labels]),
-		tasks.flatMap(({ id, service, running }) => (running && names.includes(service) ? id : []))
-	]);
 }

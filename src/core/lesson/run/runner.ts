@@ -123,7 +123,7 @@ export class LessonRunner {
 	/** Records what the learner did in each step. */
 	private readonly evidence: Evidence;
 	/** Only set if the lesson has invariants. */
-	private readonly invariants: InvariantWatch | undefined;
+	readonly invariants: InvariantWatch | undefined;
 	private readonly initialSnapshots = new Map<number, Snapshot>();
 	/**
 	 * For each completed step, the indexes of the goals that were still true on completion. Only these goals can be
@@ -149,7 +149,8 @@ export class LessonRunner {
 		/** Watches the files that goals read. Can be omitted if there are none. */
 		files?: FileWatch
 	) {
-		this.evidence = new Evidence(sim, view, () => this.state.current >= 0 && this.scheduleCheck(), files);
+		const onEnd = (): void => void (this.state.current >= 0 && this.scheduleCheck());
+		this.evidence = new Evidence(sim, view, onEnd, files, () => this.canBeCopied);
 		if (lesson.steps.some(({ always }) => always)) this.invariants = new InvariantWatch(lesson, view);
 		files?.watch(() => {
 			if (this.state.current < 0) return;

@@ -75,7 +75,9 @@ export class Evidence {
 		private readonly sim: Sim,
 		private readonly view: ClusterView,
 		onEnd: () => void,
-		readonly files?: FileWatch
+		readonly files?: FileWatch,
+		/** Returns false on real machines. */
+		readonly isSimulated: () => boolean = () => true
 	) {
 		for (const machine of view.machines.values()) this.changes.set(machine.name, { isUp: isUp(machine), at: 0 });
 		const observer: Observer = {

@@ -26,6 +26,8 @@ export interface Snapshot {
 		{
 			/** True if the machine is on, and Docker is running or isn't installed. */
 			up: boolean;
+			/** True if the machine has power, even if Docker is stopped. On real machines, it's the same as `up`. */
+			powered: boolean;
 			/** True if Docker is installed. */
 			installed: boolean;
 			/** When Docker last started or stopped on the machine, in virtual seconds. */
@@ -360,6 +362,8 @@ export const FACT_READERS: {
 				m.name,
 				{
 					up: isUp(m),
+					// A real machine that has lost power only shows as a daemon that doesn't answer.
+					powered: evidence?.isSimulated() === false ? isUp(m) : m.power === 'on',
 					installed: m.daemon !== 'none',
 					since: evidence?.since(m.name) ?? 0,
 					swarm: m.swarm,
