@@ -149,8 +149,28 @@ join-pending:
 
 machine-off:
   when: machines.exists(m, !machines[m].up)
-  en: One of the machines is off. Click it in the diagram to turn it back on.
-  zh-CN: 有一台机器断电了。在图中点击它，就可以恢复供电。
+  en: One of the machines is off, or Docker has stopped on it. Click it in the diagram to turn it back on.
+  zh-CN: 有一台机器断电了，或者上面的 Docker 停了。在图中点击它，就可以恢复。
+
+still-powered:
+  when: machines['{machine}'].powered && !machines['{machine}'].up
+  en: Docker isn't responding on `{machine}`, but the machine still has power. Cut it with `fault power off {machine}`.
+  zh-CN: "`{machine}` 上的 Docker 没有响应，但机器还通着电。用 `fault power off {machine}` 切断电源。"
+
+manager-still-powered:
+  when: nodes.exists(n, nodes[n].role == 'manager' && machines[n].powered && !machines[n].up)
+  en: Docker isn't responding on a manager, but the machine still has power. Cut it with `fault power off` and the machine's name.
+  zh-CN: 有一个管理节点上的 Docker 没有响应，但机器还通着电。用 `fault power off` 加上机器名来切断电源。
+
+docker-stopped:
+  when: machines['{machine}'].powered && !machines['{machine}'].up
+  en: "`{machine}` has power, but Docker isn't responding there. Run `fault repair` to get it going again."
+  zh-CN: "`{machine}` 通着电，但上面的 Docker 没有响应。执行 `fault repair` 让它恢复运行。"
+
+machine-restarted:
+  when: tasksOf('{service}').exists(t, t.state in ['failed', 'complete'] && t.since >= before.time && machines[t.node].since > t.created)
+  en: That has stopped Docker or the whole machine. Leave both running, and stop just one container of `{service}`.
+  zh-CN: 刚才停掉的是 Docker 或者整台机器。让它们保持运行，只停掉 `{service}` 的一个容器。
 
 run-failed:
   when: lastFailed('docker run') && runs('docker run').size() >= classic.placed.size()

@@ -115,6 +115,11 @@ list-empty:
   en: While `wrk1` was off, `db` started on another node with an empty list.
   zh-CN: "`wrk1` 断电期间，`db` 在另一个节点上启动了，名单是空的。"
 
+own-guest-lost:
+  when: "saw('with the guest: 8')"
+  en: Your settings keep new guests now, but the list is empty, so your own guest was lost along the way. Sign one up again, cut the power to `wrk1`, and turn it back on.
+  zh-CN: 现在的配置能保住新报名的宾客了，但名单是空的，你之前登记的宾客已经丢了。重新帮一位宾客报名，切断 `wrk1` 的电源，再恢复供电。
+
 guest-lost:
   en: After the power came back, the last guest was missing. `db` has to restart by itself, and Redis only saves every change with `--appendonly yes`.
   zh-CN: 恢复供电后，最后报名的宾客不见了。`db` 必须能自动重启，而且 Redis 要加上 `--appendonly yes` 才会保存每一次修改。

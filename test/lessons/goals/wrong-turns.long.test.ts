@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { checksOf, type Action, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
+import { checksOf, predictionsOf, type Action, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
 import type { StepState } from '../../../src/core/lesson/run/runner.ts';
 import { seemsDone } from '../../../src/core/lesson/run/step-state.ts';
+import { isTurnTaken } from '../../../src/core/lesson/turn/turn.ts';
 import { isChosen } from '../chosen.ts';
 import { guidedLessons } from '../guided.ts';
 import { courseLesson } from '../course.ts';
@@ -39,6 +40,16 @@ function shownText({ blocks, gates = [] }: Step, { checks, results = [] }: StepS
 		.join('\n');
 }
 
+/** Returns the words of the turns that the learner still has to take. */
+const openTurns = ({ blocks }: Step, state: StepState): string =>
+	blocks
+		.map((one, i) => (one.type === 'turn' && !isTurnTaken(blocks[i + 1]!, state) ? htmlToText(one.html) : ''))
+		.join('');
+
+/** Returns the choices that the page gives as the answers to the step's predictions. */
+const answers = (step: Step, { verdicts }: StepState): string[] =>
+	predictionsOf(step).flatMap(({ choices }, i) => verdicts[i]?.came.map((one) => htmlToText(choices[one]!.html)) ?? []);
+
 /** Plays or checks one line of wrong-turns.txt. */
 function follow(lesson: Lesson, play: LessonPlay, line: string): void {
 	const { current, steps } = play.runner.state;
@@ -58,6 +69,8 @@ function follow(lesson: Lesson, play: LessonPlay, line: string): void {
 	else if (first === 'reached') expect(goals(true)).toContain(text);
 	else if (first === 'shows') expect(shownText(step, state)).toContain(text);
 	else if (first === 'hides') expect(shownText(step, state)).not.toContain(text);
+	else if (first === 'asks') expect(openTurns(step, state)).toContain(text);
+	else if (first === 'answer') expect(answers(step, state)).toEqual([text]);
 	else if (first === 'not') expect(said).not.toContain(text);
 	else if (first === 'done') expect(seemsDone(state) && play.untilDone(), said).toBe(true);
 	else if (first === 'next') play.enter(current + 1);
