@@ -31,7 +31,12 @@ function checkTicks({ world, lesson }: LessonPlay, problems: string[]): void {
 		if (!isAboutLearner(check)) return;
 		tally.evidence++;
 		const entry = world.sim.trace.retained.find((one) => one.type === 'lesson.step' && one.step === event.step)!;
-		if (!world.view.commands.some(({ seq }) => seq > entry.seq)) report('nothing has run since the step began');
+		// A goal about a power cut can be reached with faults alone.
+		const isCut =
+			check.that.includes('.powered') &&
+			world.sim.trace.retained.some(({ type, seq }) => type === 'fault' && seq > entry.seq);
+		if (!isCut && !world.view.commands.some(({ seq }) => seq > entry.seq))
+			report('nothing has run since the step began');
 	});
 }
 
