@@ -49,9 +49,12 @@ export interface Poll extends Step {
 	/** The question's ID within its step. */
 	question: string;
 	round: 1 | 2;
+	/** Tells a repeated poll from the earlier ones. Votes from 1.21.0 and earlier have none. */
+	run?: number | undefined;
 }
 
-export const voteKey = ({ lesson, step, question, round }: Poll): string => `${lesson}/${step}/${question}/${round}`;
+export const voteKey = ({ lesson, step, question, round, run }: Poll): string =>
+	`${lesson}/${step}/${question}/${round}${run ? `/${run}` : ''}`;
 
 /** The step to which the teacher has invited the class with "Bring everyone here". */
 export interface Offer extends Step {
@@ -68,6 +71,8 @@ export interface ClassStatus {
 	receipt?: string | undefined;
 	/** True if the server has this learner's request for help. */
 	hasAsked: boolean;
+	/** The time on the server's clock, which decides whether a hand-in is late. */
+	now: number;
 }
 
 /** The server's record of a learner. Times are Unix milliseconds on the server's clock. */

@@ -5,19 +5,53 @@ import { talliesOf } from './table/answers.ts';
 /** A room is split unless this share of the votes is for one choice. Source: Crouch and Mazur, "Peer Instruction", 2001. */
 const AGREEMENT = 0.7;
 
+/** A run that was opened this long ago belongs to an earlier lesson. */
+const RUN_MS = 30 * 60_000;
+
+/** One time that a room is asked a question, with both rounds of voting. */
+export interface PollRun {
+	/** When it was opened, in Unix milliseconds. This is `Poll.run`. */
+	id: number;
+	/** The run before it, whose result is shown if nobody votes in this one. */
+	before?: number;
+	isRevealed: boolean;
+}
+
+/** What the projector knows about a learner. */
+export type Voter = Pick<Work, 'lessons' | 'votes'> & { isAway?: boolean };
+
+export const isPollRun = (value: unknown): value is PollRun =>
+	typeof (value as Partial<PollRun> | null)?.id === 'number';
+
+/** Returns a question's run after a click. Voting starts afresh once the room has seen the answer. */
+export function nextRun(last: PollRun | undefined, isVoting: boolean, now: number): PollRun | undefined {
+	if (!isVoting) return last && { ...last, isRevealed: true };
+	if (!last || now - last.id >= RUN_MS) return { id: now, isRevealed: false };
+	return last.isRevealed ? { id: now, before: last.id, isRevealed: false } : last;
+}
+
+/** Returns true if a learner has voted in either round of a poll. */
+export const hasVoted = (poll: Poll, { votes = {} }: Voter): boolean =>
+	([1, 2] as const).some((round) => voteKey({ ...poll, round }) in votes);
+
+/** Returns the learners who take part in a poll. A vote still counts if its phone has gone to sleep since. */
+export const votersIn = (poll: Poll, learners: readonly Voter[]): Voter[] =>
+	learners.filter((one) => !one.isAway || hasVoted(poll, one));
+
 export const isVotes = (value: unknown): value is Record<string, number> =>
 	typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(Number.isInteger);
 
 /**
- * Counts a round's votes for each choice of its question. In the first round, a learner who doesn't vote is counted with
- * their first answer in the lesson, if they have one.
+ * Counts a round's votes for each choice of its question. In the first round, a learner who's there but doesn't vote is
+ * counted with their first answer in the lesson, if they have one.
  */
 export function countVotes(
 	poll: Poll,
 	lesson: Pick<Lesson, 'id' | 'steps'>,
 	choices: number,
-	learners: readonly Pick<Work, 'lessons' | 'votes'>[]
+	all: readonly Voter[]
 ): number[] {
+	const learners = votersIn(poll, all);
 	const votes = learners.map(({ votes }) => votes?.[voteKey(poll)]);
 	const silent = learners.flatMap(({ lessons }, i) =>
 		poll.round === 1 && votes[i] === undefined ? { name: '', lessons } : []

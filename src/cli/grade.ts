@@ -19,6 +19,7 @@ import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { Course } from './grade/course.ts';
+import { resultsByLesson } from './grade/earlier-results.ts';
 import { gradescopeFailure, gradescopeResults, gradescopeUngraded, readMetadata } from './grade/gradescope.ts';
 import { isClassFile, readLiveClass } from './grade/live-class.ts';
 import { readSubmissions } from './grade/submissions.ts';
@@ -145,9 +146,10 @@ async function gradeWith(options: Options): Promise<number> {
 				absent
 			)
 		);
-	if (isForOne)
-		write(options.text('gradescope', ''), gradescopeResults(marked[0], lessons, refused, metadata?.earlier));
-	else if (marked.length === 0) throw new InputError('there is no progress file or code in what you named');
+	if (isForOne) {
+		const earlier = resultsByLesson(metadata?.earlier ?? [], lessons, (title) => course.hasTitle(title));
+		write(options.text('gradescope', ''), gradescopeResults(marked[0], lessons, refused, earlier));
+	} else if (marked.length === 0) throw new InputError('there is no progress file or code in what you named');
 	return interruption.signal.aborted ? INTERRUPTED : 0;
 }
 

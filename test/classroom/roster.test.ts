@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { attendanceOf } from '../../src/classroom/table/attendance.ts';
-import { readNameList, namesIn } from '../../src/classroom/table/name-list.ts';
+import {
+	parseNameList,
+	readNameList,
+	namesIn,
+	unusedName,
+	type NameList
+} from '../../src/classroom/table/name-list.ts';
 
 const BOTH = ['José Lima', 'Ben Müller'];
 const CHINESE = ['李娜', '王小明'];
@@ -22,6 +28,44 @@ const FILES: [string, string | Buffer, string[] | string][] = [
 	['a title above', '网络一班,,\n序号,学号,姓名\n1,007,李　娜\n2,008,王小明', CHINESE],
 	['Chinese names in two columns', '名,姓\n娜,李\n小明,王', CHINESE],
 	['quotes', 'Student,Notes\n  Points Possible,\n"Lima, José","a;\n""b"""', ['Lima, José']],
+	['two names on one line', 'José Lima, Ben Müller', BOTH],
+	['two Chinese names on one line', '李娜，王小明。', CHINESE],
+	['Chinese names with spaces between them', '李娜 王小明 张伟\n刘洋', [...CHINESE, '张伟', '刘洋']],
+	['a sentence', 'Present: José Lima, Ben Müller and Cleo Park.', [...BOTH, 'Cleo Park']],
+	['a wrapped list', 'José Lima, Ben Müller,\nCleo Park, Dan Roy', [...BOTH, 'Cleo Park', 'Dan Roy']],
+	['a wrapped Chinese list', '李娜、王小明\n张伟、刘洋', [...CHINESE, '张伟', '刘洋']],
+	['one family name first', 'Lima, José', ['Lima José']],
+	['family names first on one line', 'Lima, José; Müller, Ben', ['Lima, José', 'Müller, Ben']],
+	['one row', '17,José Lima,j@example.org', ['José Lima']],
+	['recipients', 'José Lima <j@example.org>; Ben Müller <b@example.org>;', BOTH],
+	[
+		'recipients with commas',
+		'To: "Lima, José" <j@example.org>, c@example.org,\n Ben Müller <b@example.org>',
+		['Lima, José', 'c@example.org', 'Ben Müller']
+	],
+	["Outlook's recipients", 'Lima, José <j@example.org>; Müller, Ben <b@example.org>', ['Lima, José', 'Müller, Ben']],
+	['Chinese recipients', '"李娜"<l@example.org>；王小明<w@example.org>', CHINESE],
+	['addresses beside names', 'José Lima (j@example.org)\nBen Müller - b@example.org', BOTH],
+	['addresses in brackets on one line', 'José Lima (j@example.org), Ben Müller (b@example.org)', BOTH],
+	['addresses in a column', 'Name,Group\nJosé Lima <j@example.org>,A\nBen Müller <b@example.org>,B', BOTH],
+	[
+		'a Markdown table',
+		'# Class\n\n| No. | Name |\n| --: | :-- |\n| 1 | **José Lima** |\n| 2 | Ben Müller |\n\nSee you!',
+		BOTH
+	],
+	['a Markdown table with other headings', 'Who | Group\n-|-\nJosé Lima | A\nBen Müller | B', BOTH],
+	['a printed table', '+----+\n| Name |\n+----+\n| José Lima |\n| Ben Müller |\n+----+', BOTH],
+	['a Markdown list', '## Class\n---\n- [x] José Lima\n- [ ] Ben Müller', BOTH],
+	['a Chinese total', '序号,学号,姓名,备注\n1,007,李娜,\n2,008,王小明,\n合计,,2人,', CHINESE],
+	['Chinese footnotes', '姓名\n李娜\n王小明\n共 2 人\n制表人：张老师', CHINESE],
+	['a total', 'First name,Last name,Points\nJosé,Lima,1\nBen,Müller,2\nTotal,,3', BOTH],
+	['a count', 'José Lima\nBen Müller\n2 students', BOTH],
+	[
+		'names that look like totals',
+		'Last name,First name,ID\nSum,Ka Ho,1\nLearner,No 2,2',
+		['Ka Ho Sum', 'No 2 Learner']
+	],
+	['headings on each page', 'Name,ID\nJosé Lima,1\nName,ID\nBen Müller,2', BOTH],
 	['a workbook', 'PK\x03\x04', 'workbook'],
 	['only headings', 'Name,Email', 'empty'],
 	['too many rows', 'Ana\n'.repeat(2001), 'large']
@@ -30,6 +74,13 @@ const FILES: [string, string | Buffer, string[] | string][] = [
 it.each(FILES)('reads a roster: %s', async (_, content, expected) => {
 	const list = await readNameList(new Blob([new Uint8Array(Buffer.from(content))]), ['windows-1252']);
 	expect(typeof list === 'string' ? list : namesIn(list)).toEqual(expected);
+});
+
+it('says what it leaves out of a roster', () => {
+	const read = (text: string): NameList => parseNameList(text) as NameList;
+	expect(read('姓名,学号\n李娜,1\n合计,1人').skipped).toEqual(['合计 1人']);
+	expect(unusedName(read('José Lima, Ben Müller\nCleo Park, Dan Roy'))).toBe('Ben Müller');
+	expect(unusedName(read('José Lima,Group Red\nBen Müller,Group Red'))).toBeUndefined();
 });
 
 it('finds who is missing, and does not guess between two people', () => {

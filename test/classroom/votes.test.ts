@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { countVotes, isAgreed } from '../../src/classroom/votes.ts';
+import { countVotes, isAgreed, nextRun, votersIn } from '../../src/classroom/votes.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 
 const LESSON = { id: 'one', steps: [{ id: 'a', blocks: [{ type: 'quiz', id: 'quiz', choices: [{}, {}] }] }] } as Lesson;
@@ -29,4 +29,18 @@ it('a room only agrees if seven in ten votes are for one choice', () => {
 		[0, 0]
 	];
 	expect(rooms.map(isAgreed)).toEqual([true, false, false]);
+});
+
+it('a repeated poll starts without votes, and only counts learners who are there or have voted in it', () => {
+	const first = nextRun(undefined, true, 1000)!;
+	expect(nextRun(first, true, 60_000), 'after a reload').toBe(first);
+	expect(nextRun(first, true, 86_400_000)!.id, 'on another day').toBe(86_400_000);
+	const again = nextRun(nextRun(first, false, 2000), true, 3000)!;
+	const poll = { lesson: 'one', step: 'a', question: 'quiz', round: 1, run: again.id } as const;
+	const learners = [
+		{ lessons: {}, votes: { 'one/a/quiz/1': 0, 'one/a/quiz/1/1000': 0 } },
+		{ lessons: answered, votes: { 'one/a/quiz/1/1000': 1 }, isAway: true },
+		{ lessons: {}, votes: { 'one/a/quiz/1/3000': 1 }, isAway: true }
+	];
+	expect([countVotes(poll, LESSON, 2, learners), votersIn(poll, learners).length]).toEqual([[0, 1], 2]);
 });

@@ -27,7 +27,6 @@ export function findingText(
 		case 'edited':
 		case 'plain':
 		case 'absent':
-		case 'late':
 		case 'pending':
 			return t[finding.kind];
 		case 'unreadable':
@@ -41,6 +40,8 @@ export function findingText(
 		case 'stopped':
 		case 'offline':
 			return t[finding.kind](title);
+		case 'late':
+			return finding.receivedAt === undefined ? t.late : t.receivedLate(dateOf(finding.receivedAt));
 		case 'lost':
 			return t.lost(finding.path);
 		case 'long':

@@ -1,6 +1,6 @@
 // Extracts learners' names from a roster exported by a spreadsheet or learning platform.
-import { dsvFormat } from 'd3';
 import { NotTextError, decodeText } from '../../common/decode-text.ts';
+import { rosterRows, WHOLE_NAME } from './roster-rows.ts';
 
 const LIMITS = { bytes: 1_000_000, rows: 2000, columns: 30 };
 
@@ -12,6 +12,8 @@ export interface NameList {
 	rows: string[][];
 	/** Indexes of the columns that make up a name. */
 	columns: number[];
+	/** The lines that were left out as titles, totals or footnotes. */
+	skipped: string[];
 }
 
 // Matches the heading of a full-name column in several languages. Headings are first lower-cased and stripped of
@@ -24,6 +26,12 @@ const FAMILY_NAME =
 	/^((student)?(last|family|sur)(name)?|姓氏?|nachname|familienname|nom(defamille|dusage|usuel|denaissance|patronymique)|apellidos?|sobrenome|apelido|cognome|achternaam|nazwisko|efternamn|e[ft]ternavn|sukunimi|фамилия)$/;
 /** Matches rows in a Canvas export that aren't real students. */
 const NOT_A_STUDENT = /^(points possible|student, test)$/i;
+/** Matches the label of a row that sums up the others. */
+const TOTAL =
+	/^(?:(?:grand |sub)?totale?s?|sum|count|average|summe|(?:ins)?gesamt|anzahl|moyenne|promedio|итого|всего|[合总共小]\s*[计計]|总?人数|平均[分值]?)(?: (?:students|learners|participants)|人数)?(?:[\s:：]*\d.*|[:：]?)$/i;
+/** Matches what no name looks like: a number or a count, a label with a colon, or a Markdown heading. */
+const NO_NAME =
+	/^(?:\P{L}+$|[(（]?共?\s*\d{1,4}\s*(?:[人名位]|\p{Ll}+(?![\p{L}\d@._])).*|#+ |[^:：]+[:：]|(?:page|第) ?\d)/u;
 
 /** @param encodings the encodings to try if the file isn't Unicode */
 export async function readNameList(file: Blob, encodings: readonly string[]): Promise<NameList | ListProblem> {
@@ -46,57 +54,54 @@ export async function readNameList(file: Blob, encodings: readonly string[]): Pr
 
 export function parseNameList(text: string): NameList | ListProblem {
 	if (text.length > LIMITS.bytes) return 'large';
-	let all = rowsIn(text);
-	// Treat a single line such as "Ana Lima, Ben Okafor, Cleo Park" as one name per cell.
-	if (all.length === 1 && all[0]!.length > 2 && !text.includes('\t') && namedColumns(all[0]!).length === 0)
-		all = all[0]!.map((cell) => [cell]);
-	// Find the header row, which may follow a title. A heading must be unique in its column, because "Student" can also
-	// be a role on every row.
+	const { rows: all, hasHeadings } = rosterRows(text);
+	if (all.length > 2 * LIMITS.rows) return 'large';
+	// Find the header row, which may follow a title, and be repeated on each page. No other row may have its heading,
+	// because "Student" can also be a role on every row.
 	const isHeading = (row: string[], column: number): boolean =>
-		all.filter((other) => other[column] === row[column]).length === 1;
-	const at = all.slice(0, 10).findIndex((row) => namedColumns(row).some((column) => isHeading(row, column)));
+		all.every((other) => other[column] !== row[column] || other.join() === row.join());
+	const named = all.slice(0, 10).findIndex((row) => namedColumns(row).some((column) => isHeading(row, column)));
+	const at = named < 0 && hasHeadings ? 0 : named;
 	const headings = all[at] ?? [];
-	const rows = all.slice(at + 1).map((row) => row.slice(0, LIMITS.columns));
-	if (rows.length > LIMITS.rows) return 'large';
-	const list = { headings, rows, columns: at < 0 ? likelyColumns(rows) : namedColumns(headings) };
+	const body = all
+		.slice(at + 1)
+		.filter((row) => row.join() !== headings.join())
+		.map((row) => row.slice(0, LIMITS.columns));
+	if (body.length > LIMITS.rows) return 'large';
+	const columns = named < 0 ? likelyColumns(body) : namedColumns(headings);
+	const names = body.map((row) => nameIn(row, columns));
+	const isRare = 2 * names.filter((name) => NO_NAME.test(name)).length <= names.length;
+	const remarks = new Set(body.filter((row, i) => isTotal(row) || (isRare && NO_NAME.test(names[i]!))));
+	const rows = body.filter((row) => !remarks.has(row));
+	const list = { headings, rows, columns, skipped: [...remarks].map((row) => row.filter(Boolean).join(' ')) };
 	return namesIn(list).length > 0 ? list : 'empty';
 }
 
+/** Returns a cell that's left out although it may be a learner, because a roster without headings has several per line. */
+export function unusedName({ headings, rows, columns }: NameList): string | undefined {
+	if (headings.length > 0) return undefined;
+	const others = rows.flatMap((row) => row.filter((cell, i) => !columns.includes(i) && WHOLE_NAME.test(cell)));
+	return new Set(others).size === others.length ? others[0] : undefined;
+}
+
+const nameIn = (row: readonly string[], columns: readonly number[]): string =>
+	columns
+		.map((column) => row[column] ?? '')
+		.join(' ')
+		.trim();
+
 export function namesIn({ rows, columns }: NameList): string[] {
-	const names = rows.map((row) =>
-		columns
-			.map((column) => row[column] ?? '')
-			.join(' ')
-			.trim()
-	);
+	const names = rows.map((row) => nameIn(row, columns));
 	// Remove spaces inside Chinese names, because two-character names are often padded to three.
 	return names
 		.filter((name) => name !== '' && !NOT_A_STUDENT.test(name))
 		.map((name) => name.replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, ''));
 }
 
-function rowsIn(given: string): string[][] {
-	const [hint = '', named] = /^\ufeff?(?:"?sep=(.)"?[\r\n]+)?/i.exec(given) ?? [];
-	const text = given.slice(hint.length);
-	const lines = text
-		.replace(/"[^"]*"/g, '')
-		.split(/[\r\n]+/, 50)
-		.filter(Boolean);
-	const signs = ['\t', ';', ',', '，', '、', '|'];
-	const sign =
-		signs.find((one) => one === named) ??
-		signs.find((one) => 2 * lines.filter((line) => line.includes(one)).length > lines.length);
-	return dsvFormat(sign ?? '\t')
-		.parseRows(text)
-		.map((row) =>
-			row.map((cell) =>
-				cell
-					.replace(/\s+/g, ' ')
-					.trim()
-					.replace(/^(\d+[.)] |\d+、|[-*•] |'(?=[=+@\d-]))/, '')
-			)
-		)
-		.filter((row) => row.some(Boolean));
+function isTotal(row: readonly string[]): boolean {
+	const [first = '', ...others] = row.filter(Boolean);
+	// "Sum" is also a family name, which then has a given name beside it.
+	return TOTAL.test(first) && (/\p{sc=Han}/u.test(first) || others.every((cell) => /^\P{L}*\d/u.test(cell)));
 }
 
 function namedColumns(row: readonly string[]): number[] {

@@ -1,9 +1,12 @@
+import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readPlan } from '../../classroom/class-plan.ts';
 import type { Offer, Seat } from '../../classroom/live-protocol.ts';
 import { isStringArray } from '../../classroom/progress/progress.ts';
 import { isTableEntry, type TableEntry } from '../../classroom/table/entries.ts';
+import { decodeText, NotTextError } from '../../common/decode-text.ts';
+import { upperByteOf } from '../../core/formats/file-text.ts';
 import { InputError } from '../../site/input-error.ts';
 import { newToken } from '../connect/guard.ts';
 import { UploadFolder } from './upload-folder.ts';
@@ -38,6 +41,8 @@ export interface SavedClass {
 	seats: Map<string, Seat>;
 	entries: Map<string, TableEntry>;
 	handIns: UploadFolder;
+	/** A warning if the file wasn't saved as Unicode, or ''. */
+	encodingWarning: string;
 }
 
 /**
@@ -57,6 +62,7 @@ export class ClassFile {
 	entries = new Map<string, TableEntry>();
 	readonly handIns: UploadFolder;
 	readonly help: UploadFolder;
+	readonly encodingWarning: string = '';
 	/** Number of characters that can be appended before the file is compacted. */
 	private appendBudget = 0;
 
@@ -67,14 +73,18 @@ export class ClassFile {
 		try {
 			this.checkLock();
 			const saved = existsSync(path) ? readClassFile(path) : undefined;
-			if (saved) ({ head: this.head, seats: this.seats, entries: this.entries } = saved);
+			if (saved)
+				({ head: this.head, seats: this.seats, entries: this.entries, encodingWarning: this.encodingWarning } = saved);
 			this.change({});
 			writeFileSync(`${path}.lock`, String(process.pid));
 		} catch (error) {
 			if (error instanceof InputError) throw error;
-			throw new InputError(
-				`can't keep the results in ${path} (${(error as Error).message}). Choose another file with --file.`
-			);
+			const { code, message } = error as NodeJS.ErrnoException;
+			const isFull = code === 'ENOSPC' || code === 'EDQUOT';
+			const advice = existsSync(path)
+				? `Your class is still in that file. ${isFull ? 'Free some disk space' : 'Fix that'}, and start it again. Or move the file and the folders whose names begin with it, and give its new place with --file.`
+				: `${isFull ? 'Free some disk space, or choose' : 'Choose'} another file with --file.`;
+			throw new InputError(`can't keep the results in ${path} (${message}). ${advice}`);
 		}
 	}
 
@@ -118,7 +128,7 @@ export class ClassFile {
 		const pid = existsSync(lock) ? Number(readFileSync(lock, 'utf8')) : 0;
 		if (pid > 0 && pid !== process.pid && isRunning(pid))
 			throw new InputError(
-				`another class is using ${this.path} (process ${pid}). Stop it, or choose another file with --file. If there's none, delete ${lock}.`
+				`another class is using ${this.path} (process ${pid}). Stop it, or start a separate class with another --file. If there's none, delete ${lock}.`
 			);
 	}
 }
@@ -128,9 +138,11 @@ export class ClassFile {
  * @throws InputError
  */
 export function readClassFile(path: string): SavedClass | undefined {
-	const text = readFileSync(path, 'utf8').replace(/^\ufeff/, '');
+	const { text, isGuessed } = readText(path);
 	if (text === '') return undefined;
-	const [first = '', ...lines] = text.split('\n');
+	const all = text.split('\n');
+	const start = all.findIndex((line) => line.trim() !== '');
+	const [first = '', ...lines] = all.slice(start);
 	const head = parseFields(first);
 	if (head['swarmlab'] === 'class' && Number(head['version']) > VERSION)
 		throw new InputError(`${path} was written by a newer version of Swarmlab. Update Swarmlab to open it.`);
@@ -140,7 +152,7 @@ export function readClassFile(path: string): SavedClass | undefined {
 		!head['secret'] ||
 		!isStringArray(head['earlier'] ?? [])
 	)
-		throw new InputError(`${path} isn't the file of a class. Choose another one with --file.`);
+		throw foreignFile(path);
 	const seats = new Map<string, Seat>();
 	const entries = new Map<string, TableEntry>();
 	for (const [i, line] of lines.entries()) {
@@ -150,12 +162,46 @@ export function readClassFile(path: string): SavedClass | undefined {
 		else if (isTableEntry(record)) entries.set(record.key, record);
 		// Ignore a truncated last line. That write was interrupted, so it was never acknowledged.
 		else if (line.trim() !== '' && i < lines.length - 1)
-			throw new InputError(`${path}:${i + 2}: this line is damaged. Delete it to go on with the others.`);
+			throw new InputError(`${path}:${start + i + 2}: this line is damaged. Delete it to go on with the others.`);
 	}
 	const saved = head as unknown as Header;
 	const upgrade = saved.version < 5 && { upgradedAs: readPlan(saved.plan)?.name ?? '' };
-	return { head: { ...saved, ...upgrade, version: VERSION }, seats, entries, handIns: handInsBeside(path) };
+	const encodingWarning = isGuessed
+		? `${path} wasn't saved as UTF-8, so its encoding had to be guessed. Check the names: an editor writes "?" for letters that it can't save.`
+		: '';
+	return {
+		head: { ...saved, ...upgrade, version: VERSION },
+		seats,
+		entries,
+		handIns: handInsBeside(path),
+		encodingWarning
+	};
 }
+
+/** Reads a class file in the encoding that an editor has left it in. @throws InputError */
+function readText(path: string): { text: string; isGuessed: boolean } {
+	const bytes = readFileSync(path);
+	const isUtf16 = upperByteOf(bytes) !== undefined;
+	// An interrupted write can end inside a character, which says nothing about the encoding.
+	const whole = bytes.at(-1) === 0x7d ? bytes : bytes.subarray(0, bytes.lastIndexOf('\n') + 1 || undefined);
+	if (!isUtf16 && isUtf8(whole))
+		return {
+			text: bytes
+				.toString()
+				.replace(/^\ufeff/, '')
+				.replace(/\r\n?/g, '\n'),
+			isGuessed: false
+		};
+	try {
+		return { text: decodeText(bytes, []), isGuessed: !isUtf16 };
+	} catch (error) {
+		if (error instanceof NotTextError) throw foreignFile(path);
+		throw error;
+	}
+}
+
+const foreignFile = (path: string): InputError =>
+	new InputError(`${path} isn't the file of a class. Choose another one with --file.`);
 
 const handInsBeside = (path: string): UploadFolder => new UploadFolder(`${path}.hand-ins`);
 

@@ -79,7 +79,8 @@ export class Classroom {
 			offer: offer && now - offer.madeAt < OFFER_MS ? offer : undefined,
 			poll: this.opened && now - this.opened.at < POLL_MS ? this.opened.poll : undefined,
 			receipt: seat?.receipt,
-			hasAsked: seat?.help !== undefined
+			hasAsked: seat?.help !== undefined,
+			now
 		};
 	}
 

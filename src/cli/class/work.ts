@@ -25,9 +25,11 @@ export function parseStep(value: unknown): Step | undefined {
 }
 
 export function parsePoll(value: unknown): Poll | undefined {
-	const { question, round } = fieldsOf(value);
+	const { question, round, run } = fieldsOf(value);
 	const step = parseStep(value);
-	return step && isText(question, 200) && (round === 1 || round === 2) ? { ...step, question, round } : undefined;
+	return step && isText(question, 200) && (round === 1 || round === 2)
+		? { ...step, question, round, ...(typeof run === 'number' && { run }) }
+		: undefined;
 }
 
 /** Validates a learner's work. Returns a copy with only the known fields, or undefined if it's invalid. */

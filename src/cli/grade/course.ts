@@ -24,6 +24,18 @@ export class Course {
 		return lesson;
 	}
 
+	hasTitle(title: string): boolean {
+		return this.ids.some((id) => {
+			try {
+				return this.lesson(id).title === title;
+			} catch (error) {
+				// A mistake in a lesson that isn't assigned must not stop the grading.
+				if (error instanceof InputError) return false;
+				throw error;
+			}
+		});
+	}
+
 	steps(): Map<string, string[]> {
 		return new Map(this.ids.map((id) => [id, this.lesson(id).steps.map((step) => step.id)]));
 	}

@@ -9,22 +9,16 @@ import type { Finding } from '../../core/grading/submission.ts';
 import { markTexts as t } from '../../languages/en/class/marks.ts';
 import { InputError } from '../../site/input-error.ts';
 import { readInput } from '../read-input.ts';
+import { uploadsIn, type LessonResult } from './earlier-results.ts';
 import { refusalText } from './marks-text.ts';
 
 const OTHER_VERSION = 'The autograder needs the same version of Swarmlab and of the lessons as the site that you used.';
 
-/** A lesson's entry in results.json. */
-interface LessonResult {
-	name: string;
-	score: number;
-	output: string;
-}
-
 interface Metadata {
 	/** Adds the uploader's account to a report. */
 	withUploader: (report: Report) => Report;
-	/** The lessons' results from the learner's earlier uploads. */
-	earlier: LessonResult[];
+	/** The lessons' results from each of the learner's earlier uploads. */
+	earlier: LessonResult[][];
 }
 
 /**
@@ -41,25 +35,12 @@ export function readMetadata(path: string): Metadata {
 			return {
 				// Use the first member's ID for all files, because a group makes a single submission.
 				withUploader: (report) => ({ ...report, account: { ...gradescopeAccount(users, report.name)!, id: first.id } }),
-				earlier: lessonResultsIn(previous)
+				earlier: uploadsIn(previous)
 			};
 	} catch {
 		// Fall through to the error below.
 	}
 	throw new InputError(`${path} isn't Gradescope's submission_metadata.json: it has no users with names`);
-}
-
-/** Returns the lessons' results in `previous_submissions`. An upload that couldn't be graded has none. */
-function lessonResultsIn(submissions: unknown): LessonResult[] {
-	const listOf = <T>(value: unknown): (T | null)[] => (Array.isArray(value) ? (value as T[]) : []);
-	return listOf<{ results?: { tests?: unknown } | null }>(submissions)
-		.flatMap((one) => listOf<Record<string, unknown>>(one?.results?.tests))
-		.map((test) => ({
-			name: String(test?.['name']),
-			score: Number(test?.['score']),
-			output: String(test?.['output'] ?? '')
-		}))
-		.filter(({ score }) => score <= LESSON_POINTS);
 }
 
 /**
@@ -83,13 +64,14 @@ const withoutScore = (verdict: string, lines: readonly string[]): string =>
 /**
  * Returns results.json, with one test per lesson.
  * @param marked undefined if no file could be read, in which case the output explains why
- * @param earlier the results of earlier uploads. Gradescope takes the last upload's score, so that has to include them.
+ * @param earlier the results of earlier uploads, by lesson ID. Gradescope takes the last upload's score, so that has to
+ * include them.
  */
 export function gradescopeResults(
 	marked: Marked | undefined,
 	lessons: readonly ClassLesson[],
 	refused: readonly RefusedFile[],
-	earlier: readonly LessonResult[] = []
+	earlier: ReadonlyMap<string, readonly LessonResult[]>
 ): string {
 	const mark = marked?.mark;
 	const findings = mark?.findings.map((finding) => findingText(finding, lessons, t)) ?? [];
@@ -99,12 +81,19 @@ export function gradescopeResults(
 	const output = mark
 		? [t.verdicts[mark.verdict], ...findings]
 		: ['No progress file could be read.', ...refused.map(refusalText)];
-	const tests = lessons.map(({ title, steps }, i) => {
+	const tests = lessons.map(({ id, title, steps }, i) => {
 		const { done = [], assisted = [], steps: of = steps.length, points = 0 } = mark?.lessons[i] ?? {};
 		const own = { score: points, output: t.steps(done.length, of, assisted.length) };
-		const best = earlier.reduce((most, one) => (one.name === title && one.score > most.score ? one : most), own);
+		const best = (earlier.get(id) ?? []).reduce((most, one) => (one.score > most.score ? one : most), own);
 		if (best !== own) output.push(t.findings.earlierUpload(title));
-		return { name: title, number: String(i + 1), score: best.score, max_score: LESSON_POINTS, output: best.output };
+		return {
+			name: title,
+			number: String(i + 1),
+			score: best.score,
+			max_score: LESSON_POINTS,
+			output: best.output,
+			extra_data: { lesson: id }
+		};
 	});
 	const results = {
 		score: totalOf(tests.map(({ score }) => ({ points: score }))),

@@ -5,6 +5,7 @@ import { earlierHomework } from '../../classroom/homework-list.ts';
 import type { TableEntry } from '../../classroom/table/entries.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 import { liveReports, readHandIn } from '../../classroom/uploads/seat-report.ts';
+import { decodeVerbatim } from '../../core/formats/file-text.ts';
 import { assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
 import { readClassFile } from '../class/class-file.ts';
 import { endedHomework, homeworkInHandIns, missingHandIns } from '../class/saved-homework.ts';
@@ -16,7 +17,7 @@ interface LiveClass {
 	homework: Assignment[];
 	/** The files and decisions that the teacher has added on the class page. */
 	entries: TableEntry[];
-	/** A warning about missing hand-ins, or ''. */
+	/** Warnings about the file's encoding and missing hand-ins, or ''. */
 	warning: string;
 	/** Returns each learner's progress, and their hand-ins for the assignment. */
 	reportsFor(assignment: Assignment | undefined): Report[];
@@ -24,7 +25,7 @@ interface LiveClass {
 
 export function isClassFile(path: string): boolean {
 	try {
-		return statSync(path).isFile() && /^\ufeff?\{"swarmlab":"class"/.test(startOf(path));
+		return statSync(path).isFile() && /^\s*\{\s*"swarmlab"\s*:\s*"class"/.test(startOf(path));
 	} catch {
 		// `readSubmissions` reports paths that can't be read.
 		return false;
@@ -41,7 +42,7 @@ export function readLiveClass(path: string): LiveClass {
 		current: assignmentOf(plan),
 		homework: [assignmentOf(plan) ?? [], earlier].flat(),
 		entries: [...saved.entries.values()],
-		warning: missingHandIns(saved),
+		warning: [saved.encodingWarning, missingHandIns(saved)].filter(Boolean).join('\n'),
 		reportsFor: (assignment) =>
 			liveReports([...saved.seats.values()], assignment && assignmentKey(assignment), (seat, file) =>
 				readHandIn(seat, file, saved.handIns.open(file.id))
@@ -52,8 +53,8 @@ export function readLiveClass(path: string): LiveClass {
 function startOf(path: string): string {
 	const file = openSync(path, 'r');
 	try {
-		const start = Buffer.alloc(32);
-		return start.toString('utf8', 0, readSync(file, start));
+		const start = Buffer.alloc(1024);
+		return decodeVerbatim(start.subarray(0, readSync(file, start)));
 	} finally {
 		closeSync(file);
 	}

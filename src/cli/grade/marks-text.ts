@@ -1,6 +1,7 @@
 import { isLiveProgress } from '../../classroom/table/class-work.ts';
+import { dateOf } from '../../classroom/table/date-of.ts';
 import { changeTexts, reasonTexts } from '../../classroom/table/finding-text.ts';
-import type { Problem, RefusedFile } from '../../classroom/uploads/report.ts';
+import type { Problem, RefusedFile, Report } from '../../classroom/uploads/report.ts';
 import { isCounted, labelOf } from '../../classroom/table/rows.ts';
 import { sourceOf, type ClassLesson, type Marked } from '../../classroom/table/standing.ts';
 import { countStatuses, STATUSES, statusOf } from '../../classroom/table/status.ts';
@@ -33,6 +34,20 @@ export const refusalText = ({ source, why }: RefusedFile): string =>
 /** Replaces control characters, so that text from learners can't manipulate the teacher's terminal. */
 export const printable = (text: string): string => text.replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, '?');
 
+/** Names a file. One from a live class has no path, so it's told apart by its sender and its time. */
+function fileName(file: Report): string {
+	if (file.source || !file.seat) return sourceOf(file, classTexts);
+	return isLiveProgress(file)
+		? `${file.name}'s progress in the live class`
+		: `${file.name}'s hand-in in the live class (${dateOf(file.savedAt)})`;
+}
+
+function whyNotCounted(file: Report, { row: { name, report: counted }, mark }: Marked): string {
+	if (mark.verdict === 'absent' && file.assignment) return t.findings.assignment(file.assignment.title);
+	const isSame = file.checksum !== '' && file.checksum === counted.checksum && file.state === counted.state;
+	return `${isSame ? 'This is the same as' : `For ${name}, what counts is`} ${fileName(counted)}.`;
+}
+
 /** Formats the grading report: each learner's mark and findings, the ignored files, and a count per status and verdict. */
 export function marksText({ marked, absent, lessons, refused, hasPoints }: Graded): string {
 	const width = Math.max(...Object.values(t.verdicts).map(({ length }) => length));
@@ -54,15 +69,10 @@ export function marksText({ marked, absent, lessons, refused, hasPoints }: Grade
 	for (const name of absent) rows.push(headOf(t.verdicts.absent, nothing, name), `    ${t.onlyOnRoster}`);
 	const aside = [
 		...refused.map(refusalText),
-		...marked.flatMap(({ row }) =>
-			row.others
-				.filter((file) => file.state !== 'missing' && !isLiveProgress(file) && !isCounted(row, file))
-				.map((report) => {
-					const { name, report: counted } = row;
-					const isSame =
-						report.checksum !== '' && report.checksum === counted.checksum && report.state === counted.state;
-					return `${sourceOf(report, classTexts)}: ${isSame ? 'This is the same as' : `For ${name}, what counts is`} ${sourceOf(counted, classTexts)}.`;
-				})
+		...marked.flatMap((one) =>
+			one.row.others
+				.filter((file) => file.state !== 'missing' && !isLiveProgress(file) && !isCounted(one.row, file))
+				.map((file) => `${fileName(file)}: ${whyNotCounted(file, one)}`)
 		)
 	];
 	const counts = VERDICTS.toReversed().flatMap((verdict) => {

@@ -164,7 +164,7 @@ function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], su
 	if (!own) return [...findings, { kind: 'plain' }];
 	if (!isForAssignment(assignment, submission))
 		return [...findings, { kind: 'assignment', title: [own.class, own.title].filter(Boolean).join(': ') }];
-	if (savedAt > assignment.due) findings.push({ kind: 'late' });
+	if (savedAt > assignment.due) findings.push({ kind: 'late', ...(submission.seat && { receivedAt: savedAt }) });
 	for (const { id: lesson, steps } of lessons) {
 		const { done = [], doubts = [], steps: ids = steps.map(({ id }) => id) } = submission.replayed[lesson] ?? {};
 		for (const doubt of new Map(doubts.map((one) => [one.kind, one])).values()) findings.push({ ...doubt, lesson });

@@ -18,6 +18,8 @@ export interface Submission {
 	number?: string | undefined;
 	/** When the file was saved, in milliseconds since the Unix epoch, according to the learner's clock. */
 	savedAt: number;
+	/** Set if a live class has received the file. `savedAt` is then the time of receipt on the server's clock. */
+	seat?: string;
 	/** The integrity of the progress file. `missing` means that the upload contains no such file. */
 	state: 'intact' | 'edited' | 'no checksum' | 'damaged' | 'missing';
 	/** The assignment named in the file. Undefined for progress codes and for files without recordings. */
@@ -44,7 +46,8 @@ export type Unavailable = { kind: 'pending' } | { kind: 'lost'; path: string };
 export type Finding =
 	| Unavailable
 	| (Doubt & { lesson: string })
-	| { kind: 'cut' | 'missing' | 'edited' | 'plain' | 'absent' | 'late' }
+	| { kind: 'cut' | 'missing' | 'edited' | 'plain' | 'absent' }
+	| { kind: 'late'; /** When a live class received the file. */ receivedAt?: number }
 	| { kind: 'assignment'; title: string }
 	/** The uploaded file belongs to a classmate. */
 	| { kind: 'sender'; sender: string; name: string }

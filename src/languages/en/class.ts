@@ -31,6 +31,10 @@ export const classTexts = {
 		remove: 'Remove the roster',
 		columns: 'Columns with the name',
 		count: (n: number): string => units(n, 'name'),
+		skipped: (lines: readonly string[]): string =>
+			`These lines don't look like names, so they're left out: ${lines.join('; ')}`,
+		unused: (cell: string): string =>
+			`"${cell}" and the rest of its column are left out. If those are learners too, put each name on its own line.`,
 		missing: (n: number, of: number): string => `${n} of ${of} missing:`,
 		complete: 'Everybody on the roster has joined or handed in.',
 		unlisted: 'Not on the roster:',
@@ -211,6 +215,8 @@ export const classTexts = {
 		open: 'Show the assignment',
 		sending: 'Sending…',
 		arrived: (date: string): string => `Your teacher's computer received your work on ${date}.`,
+		arrivedLate: (date: string): string =>
+			`Your teacher's computer received your work on ${date}. That's after the due date, so any new steps in it are late.`,
 		failed: "Your teacher's computer hasn't confirmed your work. Try again, or give your teacher the file.",
 		large: "Your teacher's computer has no room for your work. Give your teacher the file.",
 		changed: "The class isn't collecting this assignment now. Give your teacher the file.",

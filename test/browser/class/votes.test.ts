@@ -59,6 +59,14 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 	await site.picture(wall, 'votes/result');
 	expect((await counts()).slice(0, 4)).toEqual([Math.ceil(all / 2), 0, Math.floor(all / 2), all]);
 
+	// Asked again, the room starts without votes. As long as nobody votes, the result stays.
+	await wall.keyboard.press('PageUp');
+	await says(wall, 'main', projector.answered(0, all));
+	await says(learners[0]!, '#vote', t.live.vote.first);
+	expect(await learners[0]!.locator('#vote [aria-pressed=true]').count()).toBe(0);
+	for (const phase of ['second', 'run', 'result']) await click(`[data-phase=${phase}]`);
+	expect((await counts())[0]).toBe(Math.ceil(all / 2));
+
 	// In the other polls, the room agrees, so the clicker goes straight to the simulation.
 	const polls = byTier(1, 3);
 	for (let poll = 0; poll < polls; poll++) {

@@ -24,6 +24,10 @@ import { Classroom } from '../../../src/cli/class/classroom.ts';
 import { LIMITS } from '../../../src/cli/class/limits.ts';
 import { chooseAddress } from '../../../src/cli/class/server-address.ts';
 import { createClassHandler } from '../../../src/cli/class/server.ts';
+import { isClassFile, readLiveClass } from '../../../src/cli/grade/live-class.ts';
+import { dateOf } from '../../../src/classroom/table/date-of.ts';
+import { reportKey } from '../../../src/classroom/uploads/report-keys.ts';
+import { markTexts } from '../../../src/languages/en/class/marks.ts';
 import { listen } from '../../../src/site/file-server.ts';
 import { swarmlab } from '../swarmlab.ts';
 
@@ -88,7 +92,7 @@ it("only the teacher can read results and lead the class, and only from the serv
 });
 
 it('only the teacher opens a poll, it closes without a projector, and votes and unsent work are saved', async () => {
-	const poll = { ...STEP, question: 'predict', round: 2 };
+	const poll = { ...STEP, question: 'predict', round: 2, run: 1000 };
 	const { secret } = room.file.head;
 	expect([await status('poll', KEY, poll), await status('poll', secret, { ...poll, round: 3 })]).toEqual([403, 400]);
 	expect([await status('poll', secret, poll), room.news(KEY).poll]).toEqual([200, poll]);
@@ -155,6 +159,44 @@ function keptFiles(): string[] {
 	);
 }
 
+it.each([
+	['Windows-1252', (text: string) => Buffer.from(text, 'latin1'), true],
+	['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'), false],
+	['big-endian UTF-16', (text: string) => Buffer.from(text, 'utf16le').swap16(), false],
+	['empty first lines and CRLF', (text: string) => `\ufeff\n \n${text}`.replaceAll('\n', '\r\n'), false],
+	['half a character at its end', (text: string) => Buffer.from(`${text}{"seat":"李`).subarray(0, -1), false]
+])('reads a class file with %s', (_, save, isWarned) => {
+	room.saveWork(KEY, '', work('José Müller'));
+	writeFileSync(path, save(readFileSync(path, 'utf8')));
+	expect(isClassFile(path)).toBe(true);
+	expect(readLiveClass(path).warning.includes("wasn't saved as UTF-8")).toBe(isWarned);
+	expect(keptNames()).toEqual(['José Müller']);
+});
+
+it("doesn't advise an empty class if the class file can't be written", () => {
+	mkdirSync(`${path}.new`);
+	expect(() => new ClassFile(path)).toThrow(/Your class is still in that file.*move the file/);
+});
+
+it("grade says that the server's clock made a hand-in late, and tells merged hand-ins apart", async () => {
+	const link = writePlan({ name: 'A', title: '1', lessons: ['first-swarm'], size: 100, due: 60_000 });
+	room.setPlan(link);
+	const received = [KEY, 'b'.repeat(32)].map((key, i) => {
+		vi.advanceTimersByTime(60_000);
+		room.saveWork(key, '', work('Ana'));
+		const signature = { learner: { id: String(i), name: 'Ana' }, assignment: link, saved: new Date(i).toISOString() };
+		room.saveHandIn(key, JSON.parse(signedFile({}, signature, {})));
+		return dateOf(Date.now());
+	});
+	const live = readLiveClass(path);
+	const decision = { label: 'Ana', made: 'merged' };
+	room.saveEntries(live.reportsFor(live.current).map((file, i) => ({ key: String(i), of: reportKey(file), decision })));
+	const { stdout } = await swarmlab('grade', path);
+	expect(stdout).toContain(markTexts.findings.receivedLate(received[1]!));
+	const [older, newer] = received.map((time) => `Ana's hand-in in the live class (${time})`);
+	expect(stdout).toContain(`${older}: For Ana, what counts is ${newer}.`);
+});
+
 it("keeps a learner's last hand-in for each assignment, as it was sent", async () => {
 	room.saveWork(KEY, '', work('Ana'));
 	const long = 'x'.repeat(LIMITS.bytes);
@@ -165,7 +207,7 @@ it("keeps a learner's last hand-in for each assignment, as it was sent", async (
 		['2', 'a']
 	] as const) {
 		room.setPlan(week(title));
-		expect(await handIn(base, KEY, fileFor(title, step))).toBeUndefined();
+		expect(await handIn(base, KEY, fileFor(title, step))).toBe(Date.now());
 	}
 	room.saveWork(KEY, '', work('Ana', { done: ['a'] }));
 	expect(keptFiles()).toEqual([fileFor('1', long), fileFor('2')]);

@@ -1,7 +1,7 @@
 <!-- @component The class's progress table, with a row per learner, a cell per step, and a summary for the teacher. -->
 <script lang="ts">
 	import type { Assignment } from '../../../core/grading/assignment.ts';
-	import { isRejected, VERDICTS } from '../../../core/grading/marks.ts';
+	import { isRejected, LESSON_POINTS, VERDICTS } from '../../../core/grading/marks.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { timeText } from '../time-text.ts';
@@ -209,7 +209,7 @@
 					>
 					{#if hasPoints}
 						{@render details(standing)}
-						<td>{mark.verdict === 'absent' && !row.correction ? '–' : words.marks.outOf(mark.points, mark.outOf)}</td>
+						<td>{words.marks.outOf(mark.points, mark.outOf)}</td>
 					{/if}
 					{#each columns as { id }, i (id)}
 						{@const states = standing.lessons[i]}
@@ -234,8 +234,12 @@
 			{#each absent.toSorted(order.compare) as learner, i (i)}
 				<tr>
 					<th scope="row"><span class="name">{learner}</span></th>
-					<td colspan={columns.length + (hasPoints ? 4 : 3)}>
-						<StatusBadge status="missing" />
+					{#if hasPoints}
+						<td><StatusBadge status="missing" /></td>
+						<td>{words.marks.outOf(0, lessons.length * LESSON_POINTS)}</td>
+					{/if}
+					<td colspan={columns.length + (hasPoints ? 2 : 3)}>
+						{#if !hasPoints}<StatusBadge status="missing" />{/if}
 						<span class="detail">{words.marks.onlyOnRoster}</span>
 					</td>
 				</tr>

@@ -7,6 +7,7 @@
 	import ClassLink from '../links/ClassLink.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
+	import { classNow } from '../live/class-clock.svelte.ts';
 	import { joinedClass } from '../live/joined.ts';
 	import type { RequestFailure } from '../live/client.ts';
 	import { lastHandIn, assignmentProgress, unsentSteps } from './assignment-progress.ts';
@@ -33,7 +34,8 @@
 		const last = lastHandIn(app);
 		if (unsent > 0) return t.unsent(unsent);
 		if (!last || last.to !== live?.class) return '';
-		return live ? t.arrived(dueText(last.at, settings.language)) : t.saved;
+		if (!live) return t.saved;
+		return (last.at > assignment!.due ? t.arrivedLate : t.arrived)(dueText(last.at, settings.language));
 	});
 
 	async function handIn(): Promise<void> {
@@ -58,7 +60,7 @@
 			<h2 id="assignment">{assignment.title || t.title}</h2>
 			<strong>{t.total(totalOf(rows), rows.length * LESSON_POINTS)}</strong>
 		</div>
-		<p>{(Date.now() > assignment.due ? t.wasDue : t.due)(dueText(assignment.due, settings.language))}</p>
+		<p>{(classNow() > assignment.due ? t.wasDue : t.due)(dueText(assignment.due, settings.language))}</p>
 		{#if !isBrief}
 			<ul>
 				{#each rows as { id, title, recorded, of, assisted, hasGaps, points } (id)}

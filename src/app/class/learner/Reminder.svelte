@@ -4,6 +4,7 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { askToPersist } from '../../storage/persist.ts';
 	import { unsentSteps } from './assignment-progress.ts';
+	import { classNow } from '../live/class-clock.svelte.ts';
 	import { dueText } from '../time-text.ts';
 	import { classTextsFor } from '../texts.ts';
 
@@ -26,7 +27,7 @@
 		notices.note ??= {
 			tone: 'plain',
 			title: t.reminder,
-			text: (Date.now() > due ? t.wasDue : t.due)(dueText(due, settings.language)),
+			text: (classNow() > due ? t.wasDue : t.due)(dueText(due, settings.language)),
 			isAboutStep: true,
 			action: { text: t.open, run }
 		};

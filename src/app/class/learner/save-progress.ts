@@ -72,12 +72,13 @@ export async function sendProgress(app: AppState): Promise<RequestFailure | unde
 	const { class: to, key } = joinedClass(app.course.learner)!;
 	const file = progressFile(app);
 	const handedIn = { ...handInOf(app), to };
-	const error = await LIVE.request().then(
+	const result = await LIVE.request().then(
 		({ handIn }) => handIn(`live/${to}/`, key, file),
 		() => 'lost' as const
 	);
-	if (!error) updateLearner(app, { handedIn });
-	return error;
+	if (typeof result === 'string') return result;
+	updateLearner(app, { handedIn: { ...handedIn, at: result } });
+	return undefined;
 }
 
 function handInOf(app: AppState): NonNullable<Learner['handedIn']> {

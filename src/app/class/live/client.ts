@@ -135,13 +135,12 @@ export class LearnerClient extends ClassClient {
 }
 
 /**
- * Uploads a progress file to the class server. Returns undefined once the server has saved it, or the reason for the
- * failure.
+ * Uploads a progress file to the class server. Returns the server's time once it has saved the file, or the reason
+ * for the failure.
  */
-export async function handIn(base: string, key: string, file: string): Promise<RequestFailure | undefined> {
+export async function handIn(base: string, key: string, file: string): Promise<RequestFailure | number> {
 	const client = new LearnerClient(base, key, () => undefined);
-	await client.request('hand-in', file);
-	return client.failure;
+	return (await client.request<ClassStatus>('hand-in', file))?.now ?? client.failure ?? 'lost';
 }
 
 /** Polls the class server for the results of all learners. */

@@ -1,6 +1,7 @@
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { loadValue, saveValue, storage } from '../../storage/storage.ts';
 import { joinedClass } from './joined.ts';
+import { setClassClock } from './class-clock.svelte.ts';
 import { LearnerClient, type HelpState, type RequestFailure } from './client.ts';
 import { liveClass } from './lazy.ts';
 import { LiveHomework } from './live-homework.svelte.ts';
@@ -96,6 +97,7 @@ export class LiveLearner {
 			// Only apply a new response, because another tab may already have a newer plan than this tab's last one.
 			if (key && client.news && client.news !== this.news) this.homework.applyPlan(client.news.plan);
 			if (key && !client.failure) void this.homework.handInFinished();
+			if (client.news && client.news !== this.news) setClassClock(client.news.now);
 			this.news = client.news ?? this.news;
 			this.votes = savedVotes();
 			this.help = client.help;

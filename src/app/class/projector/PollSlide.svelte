@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { onMount, untrack } from 'svelte';
 	import type { Poll } from '../../../classroom/live-protocol.ts';
-	import { countVotes, isAgreed, sumOf } from '../../../classroom/votes.ts';
+	import { countVotes, hasVoted, isAgreed, sumOf, votersIn, type PollRun } from '../../../classroom/votes.ts';
 	import { printedAnswer } from '../../../core/lesson/questions/printed-answer.ts';
 	import SceneDiagram from '../../cluster/film/SceneDiagram.svelte';
 	import Screen from '../../cluster/film/Screen.svelte';
@@ -13,6 +13,7 @@
 	import { POLL } from './address.ts';
 	import Card from './Card.svelte';
 	import { PollFilm } from './poll-film.svelte.ts';
+	import { showPoll } from './poll-runs.ts';
 	import PollChoices from './PollChoices.svelte';
 	import { useProjection } from './projection.svelte.ts';
 	import type { SlideOf } from './slides.ts';
@@ -30,13 +31,29 @@
 	let phase = $derived(show.click === POLL.run && !player ? POLL.result : show.click);
 	let isVoting = $derived(phase < POLL.run);
 
-	const pollOf = (round: Poll['round']): Poll => ({ lesson: lesson.id, step: step.id, question: question.id, round });
+	let run = $state.raw<PollRun>();
+	$effect.pre(() => {
+		run = showPoll(
+			`${lesson.id}/${step.id}/${question.id}`,
+			isVoting,
+			untrack(() => run)
+		);
+	});
+
+	const asked = { lesson: lesson.id, step: step.id, question: question.id };
+	// A click too far back opens a new run. Unless somebody votes in it, the result stays as it was.
+	let shownRun = $derived(
+		isVoting || learners?.some((one) => hasVoted({ ...asked, round: 1, run: run?.id }, one))
+			? run?.id
+			: (run?.before ?? run?.id)
+	);
+	const pollOf = (round: Poll['round']): Poll => ({ ...asked, round, run: shownRun });
 	let rounds = $derived(
 		([1, 2] as const).map((round) => countVotes(pollOf(round), lesson, question.choices.length, learners ?? []))
 	);
 	let status = $derived.by(() => {
 		if (!isVoting) return '';
-		const count = learners ? t.answered(sumOf(rounds[phase]!), learners.length) : t.hands;
+		const count = learners ? t.answered(sumOf(rounds[phase]!), votersIn(pollOf(1), learners).length) : t.hands;
 		return ` · ${count}`;
 	});
 

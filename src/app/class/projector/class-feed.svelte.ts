@@ -18,8 +18,12 @@ export class ClassFeed {
 	isReady = $state(!liveClass);
 	isLost = $state(false);
 	private seats = $state.raw<readonly Seat[]>();
+	/** The `seat` IDs of the learners who are away, joined so that an equal list is no change. */
+	private away = $state('');
 	/** Everybody's progress and votes without their names, or undefined if this browser can't read any. */
-	readonly learners = $derived(this.seats?.map(({ work: { lessons, votes = {} } }) => ({ lessons, votes })));
+	readonly learners = $derived(
+		this.seats?.map(({ seat, work: { lessons, votes = {} } }) => ({ lessons, votes, isAway: this.away.includes(seat) }))
+	);
 	/** The poll that learners can vote in. */
 	poll: Poll | undefined;
 	/** The poll that the server has confirmed last, as JSON, and when. */
@@ -36,6 +40,7 @@ export class ClassFeed {
 			const isTeacher = client instanceof TeacherClient;
 			this.link = (isTeacher ? client.results : client.news)?.plan ?? this.link;
 			if (isTeacher) this.seats = client.seats;
+			if (isTeacher) this.away = client.results?.away.join() ?? '';
 			this.isLost = client.failure !== undefined;
 			this.isReady = true;
 			if (isTeacher && !this.isLost) await this.sendPoll(client);

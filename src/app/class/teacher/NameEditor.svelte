@@ -10,6 +10,7 @@
 		parseNameList,
 		readNameList,
 		namesIn,
+		unusedName,
 		type ListProblem,
 		type NameList
 	} from '../../../classroom/table/name-list.ts';
@@ -29,10 +30,16 @@
 	let t = $derived(texts().names);
 	/** Formats the names one per line, quoting those that contain a separator so that they parse back unchanged. */
 	const linesOf = (all: readonly string[]): string =>
-		all.map((name) => (/[,;"|]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name)).join('\n');
+		all.map((name) => (/[,;"|，；、]| (?:and|&) /.test(name) ? `"${name.replaceAll('"', '""')}"` : name)).join('\n');
 	let text = $state(untrack(() => linesOf(names)));
 	let list = $state.raw<NameList | undefined>();
 	let problem = $state<ListProblem | undefined>();
+	let remarks = $derived.by(() => {
+		if (!list || problem) return [];
+		const unused = unusedName(list);
+		const { skipped } = list;
+		return [...(skipped.length > 0 ? [t.skipped(skipped)] : []), ...(unused ? [t.unused(unused)] : [])];
+	});
 	let fileButton: HTMLInputElement;
 
 	function take(read: NameList | ListProblem | undefined): void {
@@ -87,6 +94,9 @@
 	{#if names.length > 0}<button class="button ghost" onclick={() => type('')}>{t.remove}</button>{/if}
 	<p role="status" class:note={problem} class:bad={problem}>{problem ? t.problems[problem] : t.count(names.length)}</p>
 </div>
+<div role="status">
+	{#each remarks as remark (remark)}<p class="note">{remark}</p>{/each}
+</div>
 <input
 	bind:this={fileButton}
 	type="file"
@@ -121,6 +131,10 @@
 		min-height: var(--hit);
 		overflow-wrap: anywhere;
 		accent-color: var(--solid);
+	}
+
+	div:empty {
+		position: absolute;
 	}
 
 	[for] {

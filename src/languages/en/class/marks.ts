@@ -34,6 +34,8 @@ export const markTexts = {
 		lost: (path: string): string =>
 			`Work was handed in, but ${path} is missing or damaged. Put it back beside the class's file, and then reload the page or grade again.`,
 		late: "The file was saved after the due date, according to the learner's clock.",
+		receivedLate: (time: string): string =>
+			`The work arrived after the due date, on ${time} by the clock of the teacher's computer.`,
 		assignment: (title: string): string => `The file is for another assignment, "${title}".`,
 		sender: (sender: string, name: string): string => `${sender} handed in a file that was made by ${name}.`,
 		owner: (title: string, name: string): string => `The recording of "${title}" was made by ${name}.`,

@@ -30,6 +30,7 @@ export const markTexts: MarkTexts = {
 		pending: '这份作业正在批改。',
 		lost: (path) => `作业已提交，但 ${path} 丢失或损坏。把它放回班级文件所在的目录，再刷新页面或重新批改。`,
 		late: '迟交：文件保存时已过截止时间（以学员电脑的时间为准）。',
+		receivedLate: (time) => `迟交：教师机在 ${time} 收到作业，已过截止时间（以教师机的时间为准）。`,
 		assignment: (title) => `交的是“${title}”，不是本次作业。`,
 		sender: (sender, name) => `“${sender}”提交的是“${name}”的文件。`,
 		owner: (title, name) => `“${title}”的操作记录出自“${name}”。`,
