@@ -74,6 +74,9 @@ zh-CN:
   first: 如果列出了 `raft`，而你没有降级过它，那么不管 `Is Manager` 显示什么，本机都存有管理节点的数据，而且可能是服务和 secret 仅有的一份。
   fix: 不要照着报错直接退出：管理节点没在运行时，Docker 不会给出任何警告。如果这就是你要的集群，什么都不用做。
 cases:
+  - en: 'You''re replacing a broken manager, and the other managers are working:'
+    zh-CN: 你在替换一个故障的管理节点，而其他管理节点都正常：
+    see: damaged-raft-log
   - en: 'It lists `raft` but isn''t a working manager, or it says `error` or `locked`:'
     zh-CN: 列出了 `raft` 却不是正常的管理节点，或者显示 `error`、`locked`：
     see: swarm-error
@@ -94,9 +97,10 @@ cases:
         run: |
           wrk1$ echo "objects: $({ docker service ls -q; docker secret ls -q; docker config ls -q; } 2>&1 | wc -l)"
         shows: 'objects: 0'
+    copy: running
     advice:
-      en: A machine can only join another swarm once it has given up its own. Keep a private copy of Docker's `swarm` folder before you decide.
-      zh-CN: 机器要先放弃自己的集群，才能加入另一个。做决定之前，先复制一份 `swarm` 目录，副本不要外泄。
+      en: A machine can only join another swarm once it has given up its own.
+      zh-CN: 机器要先放弃自己的集群，才能加入另一个。
     warning:
       en: When the last manager leaves, Docker erases the whole swarm, including its overlay networks and join tokens.
       zh-CN: 最后一个管理节点退出时，Docker 会清空整个集群，包括它的覆盖网络和加入令牌。
@@ -110,8 +114,8 @@ cases:
         run: wrk1$ grep -o 'JoinInProgress[^,}]*' "$(docker info -f '{{.DockerRootDir}}')/swarm/docker-state.json"
         shows: 'true'
     advice:
-      en: If the address was right, the node joins by itself once it can reach the manager. Otherwise, Docker keeps trying until the node leaves.
-      zh-CN: 如果地址没写错，一旦连得上管理节点，它就会自动加入。否则 Docker 会一直重试，直到节点退出。
+      en: If the address was right, the node joins by itself once it can reach the manager. Otherwise, run `docker swarm leave` to stop Docker from trying, and join with the right address.
+      zh-CN: 如果地址没写错，一旦连得上管理节点，它就会自动加入。否则就执行 `docker swarm leave`，让 Docker 不再重试，再用正确的地址加入。
     warning:
       en: Leaving deletes everything in Docker's `swarm` folder.
       zh-CN: 退出会清空 `swarm` 目录。
@@ -126,13 +130,13 @@ cases:
           wrk1$ ls -R "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | grep -E '\.wal$|^ls:' || echo no Raft log
         shows: no Raft log
     advice:
-      en: A machine can only be in one swarm. Find out on the other swarm's manager which tasks depend on this node.
-      zh-CN: 一台机器只能属于一个集群。先到那个集群的管理节点上，查清哪些任务依赖这个节点。
+      en: A machine can only be in one swarm. On the other swarm's manager, find out which tasks depend on this node, drain it with `docker node update --availability drain NODE`, and wait until they're running on other nodes. Then run `docker swarm leave` here.
+      zh-CN: 一台机器只能属于一个集群。先到那个集群的管理节点上，查清哪些任务依赖这个节点，用 `docker node update --availability drain NODE` 排空它，等任务都在别的节点上运行起来，再回到本机执行 `docker swarm leave`。
     warning:
-      en: Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
-      zh-CN: 退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
-    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
-    lesson: quick-start-swarm/leave
+      en: Draining briefly stops a service that has all its replicas here. Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
+      zh-CN: 排空时，副本全在本机的服务会短暂中断。退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
+    guide: https://docs.docker.com/engine/swarm/swarm-tutorial/drain-node/
+    lesson: quick-start-swarm/drain
 ---
 id: advertise-address
 messages: |
@@ -332,21 +336,89 @@ en:
   causes:
     - The machines' clocks disagree, so a new certificate seems to come from the future.
     - If the message names a registry, its certificate may really have expired.
-  first: Run this on the manager too, and compare the times.
-  fix: Synchronize the clocks on all machines, and try again. A new token won't help.
+  first: Run this on the manager too, and compare both with the real time.
+  fix: Find out whose clock is wrong. Don't correct a manager's before you've read your case below. A swarm's certificates follow the manager's clock, so the right time can make them invalid, and the manager then fails at Docker's next restart. A new token won't help.
 zh-CN:
   title: 按本机时间，证书不在有效期内
   causes:
     - 机器之间的时钟不一致，刚签发的证书看起来还没生效。
     - 如果报错里提到的是镜像仓库，也可能是它的证书真的过期了。
-  first: 在管理节点上也执行一次，比较两边的时间。
-  fix: 同步所有机器的时钟后再试。换令牌没有用。
+  first: 在管理节点上也执行一次，把两边都和真实时间对一下。
+  fix: 先弄清是谁的时钟不准。看完下面对应的情况之前，不要校准管理节点的时钟。集群的证书是按管理节点的时间签发的，时间一校准，证书反而可能失效，Docker 下次重启时管理节点就起不来了。换令牌没有用。
 cases:
-  - en: 'The clocks are right, and the message names `swarm-node.crt` or another node:'
-    zh-CN: 时钟是准的，而报错里提到了 `swarm-node.crt` 或其他节点：
+  - en: Only the machine that's joining has the wrong time.
+    zh-CN: 只有要加入的那台机器时间不对。
+    example: true
+    checks:
+      - en: Make sure that it has no certificates from a swarm yet.
+        zh-CN: 确认它还没有任何集群的证书。
+        run: |
+          wrk1$ echo "files: $(ls -A "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | wc -l)"
+        shows: 'files: 0'
+      - en: Make sure that the manager's clock is synchronized.
+        zh-CN: 确认管理节点的时钟已经同步。
+        run: |
+          mgr1$ timedatectl
+        shows: 'synchronized: yes'
+    advice:
+      en: Turn on NTP on the new machine, and join again. If that fails although both clocks are right, the manager's clock was wrong when it issued the certificates.
+      zh-CN: 在新机器上开启 NTP，再加入一次。如果两边时钟都准了还是失败，说明管理节点签发证书时时钟不准。
+  - en: A node of the swarm has the wrong time, but its certificates fit the real time.
+    zh-CN: 集群里有节点时间不对，但按真实时间，它的证书是有效的。
+    checks:
+      - en: Make sure that nothing is correcting its clock.
+        zh-CN: 确认它的时钟没有在同步。
+        run: |
+          mgr1$ timedatectl
+        shows: 'synchronized: no'
+      - en: Read the dates, which are in UTC. The real time must be after both `notBefore` and before both `notAfter`.
+        zh-CN: 查看证书的日期（UTC）。真实时间必须晚于两个 `notBefore`，并且早于两个 `notAfter`。
+        run: |
+          mgr1$ openssl x509 -noout -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-root-ca.crt"; openssl x509 -noout -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
+        shows: notAfter
+    advice:
+      en: Turn on NTP on that node. Its certificates stay valid.
+      zh-CN: 在这个节点上开启 NTP 即可，证书仍然有效。
+  - en: The manager's clock is ahead, or was when it issued the certificates.
+    zh-CN: 管理节点的时钟偏快，或者签发证书时偏快。
+    checks:
+      - en: On the manager, read the dates, which are in UTC. In this case, a `notBefore` is later than the real time.
+        zh-CN: 在管理节点上查看证书的日期（UTC）。这种情况下，至少有一个 `notBefore` 晚于真实时间。
+        run: |
+          mgr1$ openssl x509 -noout -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-root-ca.crt"; openssl x509 -noout -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
+        shows: notBefore
+    advice:
+      en: 'Wait until the real time has passed both `notBefore` dates, and only then turn on NTP. After that, new machines can join. If you''ve corrected the clock already, keep Docker running until then. If the manager says `Swarm: error` by now, set its clock ahead as it was, and restart Docker. If the wait is too long, only a new swarm helps.'
+      zh-CN: '等真实时间过了两个 `notBefore`，再开启 NTP，之后新机器就能加入了。如果时钟已经校准，在那之前不要让 Docker 停止。如果管理节点已经显示 `Swarm: error`，把时钟调回原来偏快的时间，再重启 Docker。实在等不了那么久，就只能新建集群。'
+    warning:
+      en: With the right time, the manager can't start before those dates, even if you've rotated the CA. A restart of Docker stops the machine's containers.
+      zh-CN: 时间校准后，不到这两个日期管理节点就启动不了，轮换 CA 也没有用。重启 Docker 会停止本机的容器。
+  - en: The manager's clock is so far behind that its certificate has really expired.
+    zh-CN: 管理节点的时钟慢了太多，按真实时间，证书已经过期了。
+    checks:
+      - en: On the manager, read the dates. In this case, the last `notAfter` is earlier than the real time.
+        zh-CN: 在管理节点上查看证书的日期。这种情况下，最后一个 `notAfter` 早于真实时间。
+        run: |
+          mgr1$ openssl x509 -noout -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-root-ca.crt"; openssl x509 -noout -dates -in "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.crt"
+        shows: notAfter
+      - en: Make sure that the swarm is still working, and that all nodes are ready.
+        zh-CN: 确认集群还在正常工作，而且所有节点都是 Ready。
+        run: |
+          mgr1$ docker node ls --format '{{.Status}}' 2>&1 | grep -v '^Ready$' || echo all ready
+        shows: all ready
+    advice:
+      en: While the clock is still wrong, rotate the CA with a `--cert-expiry` that reaches well past the real date. Check the new `notAfter` on every node, and only then turn on NTP. If you've corrected the clock already, turn NTP off and set it back first.
+      zh-CN: 趁时钟还没校准，先轮换 CA，并用 `--cert-expiry` 让有效期远远超过真实的日期。在每个节点上确认新的 `notAfter`，然后再开启 NTP。如果时钟已经校准了，先关闭 NTP，把它调回去。
+    warning:
+      en: Rotating the CA waits for every node, and replaces both join tokens and the root certificate, even one that you provided.
+      zh-CN: 轮换 CA 要等所有节点响应，还会更换两个加入令牌和根证书（包括你自己提供的）。
+    guide: https://docs.docker.com/engine/swarm/how-swarm-mode-works/pki/#rotating-the-ca-certificate
+    lesson: incident-out-of-the-crate/incident
+  - en: 'The clocks are right, and a node''s certificate has expired:'
+    zh-CN: 时钟是准的，而某个节点的证书已经过期：
     see: certificate-expired
-  - en: 'You''ve corrected the clock, but `docker info` still says `Swarm: error`:'
-    zh-CN: '时钟已经校准，但 `docker info` 仍然显示 `Swarm: error`：'
+  - en: 'The clock is right and the certificates are valid, but `docker info` still says `Swarm: error`:'
+    zh-CN: '时钟已经校准，证书也有效，但 `docker info` 仍然显示 `Swarm: error`：'
     see: swarm-error
 ---
 id: live-restore

@@ -25,7 +25,7 @@ en:
     - A manager has restarted, and is waiting for the others.
     - '`--force-new-cluster` has stopped the manager and then failed. It then says `active` without a node ID, or `inactive` with autolock.'
   first: 'The line `Error` has the reason. If the list has `raft`, this is or was a manager, even with `Is Manager: false`.'
-  fix: Your swarm is still on the disk. Don't run `docker swarm leave`, `init` or `join` here, whatever Docker suggests, because each of them can erase it without asking.
+  fix: Your swarm is still on the disk. Don't run `docker swarm leave`, `init` or `join` here, whatever Docker suggests, because each of them can erase it without asking. Find your case below first.
 zh-CN:
   title: Docker 在运行，但集群节点没有启动
   causes:
@@ -33,13 +33,16 @@ zh-CN:
     - 管理节点重启过，正在等待其他管理节点。
     - '`--force-new-cluster` 先停掉了管理节点，随后又执行失败。这时会显示 `active` 但没有节点 ID；开启了自动锁定则显示 `inactive`。'
   first: '`Error` 那一行是具体原因。只要列出了 `raft`，即使 `Is Manager` 是 false，这也是（或曾经是）管理节点。'
-  fix: 集群数据还在磁盘上。不管 Docker 怎么提示，都不要在这台机器上执行 `docker swarm leave`、`init` 或 `join`，它们都可能不加确认地清空数据。
+  fix: 集群数据还在磁盘上。不管 Docker 怎么提示，都不要在这台机器上执行 `docker swarm leave`、`init` 或 `join`，它们都可能不加确认地清空数据。先在下面找到你的情况。
 cases:
+  - en: 'The error names a certificate, and the clock is wrong, or the certificate isn''t valid yet:'
+    zh-CN: 报错提到证书，而且时钟不准，或者证书还没到生效时间：
+    see: clocks-differ
   - en: 'The error names a certificate, and the clock is right:'
     zh-CN: 报错提到证书，而时钟是准的：
     see: certificate-expired
-  - en: 'The error names Raft or the WAL:'
-    zh-CN: 报错提到 Raft 或 WAL：
+  - en: 'The error names Raft or the WAL, or the other managers are working and you want to replace this one:'
+    zh-CN: 报错提到 Raft 或 WAL，或者其他管理节点都正常，你想换掉这一个：
     see: damaged-raft-log
   - en: 'It says `pending`, and lists `raft`:'
     zh-CN: 显示 `pending`，并且列出了 `raft`：
@@ -58,9 +61,10 @@ cases:
         zh-CN: 确认节点确实没在运行，这样重启才不会影响法定人数。
         run: mgr1$ docker info --format '{{if .Swarm.NodeID}}running{{else}}stopped{{end}}'
         shows: stopped
+    copy: idle
     advice:
-      en: Docker only tries to start the node once, so it needs a restart. Keep a private copy of Docker's `swarm` folder first. With autolock, you then need the key that you had before.
-      zh-CN: Docker 只在启动时尝试启动节点，所以需要重启一次。重启前先复制一份 `swarm` 目录，副本不要外泄。开启了自动锁定的话，重启后还要输入原来的解锁密钥。
+      en: Docker only tries to start the node once, so restart Docker. With autolock, you then need the key that you had before.
+      zh-CN: Docker 只在启动时尝试启动节点，所以要重启一次 Docker。开启了自动锁定的话，重启后还要输入原来的解锁密钥。
     warning:
       en: A restart stops all containers on the machine. Tasks come back with empty anonymous volumes, and standalone containers only if they have a restart policy.
       zh-CN: 重启会停止本机的所有容器。新任务的匿名卷是空的，独立容器只有设置了重启策略才会再启动。
@@ -113,9 +117,10 @@ cases:
         zh-CN: 确认没有开启自动锁定。开启时这一行会带有 `ENCRYPTED`。
         run: mgr1$ head -n 1 "$(docker info -f '{{.DockerRootDir}}')/swarm/certificates/swarm-node.key"
         shows: BEGIN PRIVATE KEY
+    copy: running
     advice:
-      en: Docker's last resort, `--force-new-cluster`, makes one survivor the only manager, and keeps its services, secrets and workers. On a machine with several addresses, it needs the manager's present one as `--advertise-addr`. Keep a private copy of Docker's `swarm` folder before you decide.
-      zh-CN: Docker 的最后手段是 `--force-new-cluster`，它让一个幸存者成为唯一的管理节点，其中的服务、secret 和工作节点都会保留。机器有多个地址时，要用 `--advertise-addr` 指定它现在的地址。做决定之前，先复制一份 `swarm` 目录，副本不要外泄。
+      en: Docker's last resort, `--force-new-cluster`, makes one survivor the only manager, and keeps its services, secrets and workers. On a machine with several addresses, it needs the manager's present one as `--advertise-addr`.
+      zh-CN: Docker 的最后手段是 `--force-new-cluster`，它让一个幸存者成为唯一的管理节点，其中的服务、secret 和工作节点都会保留。机器有多个地址时，要用 `--advertise-addr` 指定它现在的地址。
     warning:
       en: That drops all other managers, and any changes that the survivor had missed. Its containers restart. If the others ever start with their old data, they can form a second swarm. A failed attempt stops the survivor until Docker restarts.
       zh-CN: 这会剔除其他所有管理节点，幸存者没同步到的修改也会丢失，它上面的容器会重启。其他管理节点一旦带着旧数据启动，就可能形成第二个集群。操作失败时，幸存者会一直停着，直到重启 Docker。
@@ -128,16 +133,16 @@ cases:
         zh-CN: 确认幸存的管理节点在运行，而且已经解锁。最新的集群数据在它那里。
         run: mgr1$ docker node ls
         shows: does not have a leader
+    copy: running
     advice:
-      en: '`--force-new-cluster` fails with autolock, although Docker''s guide doesn''t say so. A quorum then needs the lost managers'' own backups, at their old addresses. Keep a private copy of the survivor''s `swarm` folder, and try any rescue on copies of the machines first.'
-      zh-CN: 开启自动锁定后，`--force-new-cluster` 会失败，Docker 的指南没有提到这一点。这时要凑够法定人数，只能靠丢失的管理节点各自的备份和原来的地址。先把幸存者的 `swarm` 目录复制一份，副本不要外泄。任何抢救办法都先在机器的副本上试。
+      en: '`--force-new-cluster` fails with autolock, and both of Docker''s recovery guides rely on it. A quorum then needs the lost managers'' own backups, at their old addresses, while the survivor is running and unlocked. Try that on copies of the machines first. Without such backups, only a new swarm is left. In that case, dump your databases and copy what''s in `/run/secrets` while the containers are still running.'
+      zh-CN: 开启自动锁定后，`--force-new-cluster` 会失败，而 Docker 的两份恢复指南都要用到它。这时要凑够法定人数，只能靠丢失的管理节点各自的备份和原来的地址，而且幸存者必须一直在运行、已经解锁。先在机器的副本上试。没有这些备份，就只能新建集群，那就趁容器还在运行，导出数据库，并复制 `/run/secrets` 里的内容。
     warning:
       en: 'Managers from old backups can outvote the survivor. Every newer service and secret then disappears, and the workers stop those containers. That can happen whenever they have a majority without it: if it''s locked, stopped or cut off, or if several of them start together.'
       zh-CN: 从旧备份恢复的管理节点可能在选举中压过幸存者。那样，备份之后创建的服务和 secret 会全部消失，工作节点也会停掉相应的容器。只要它们不靠幸存者就能凑够多数，就有这个风险，例如幸存者被锁定、停止或失联，或者它们几个同时启动。
-    guide: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-disaster
-    lesson: deep-dive-backup/force
-  - en: 'You have a leader again, and want a former manager back. The checks and risks are the same as for:'
-    zh-CN: 领导者已经恢复，想把原来的管理节点加回来。要做的检查和风险与这一条相同：
+    lesson: deep-dive-backup/restore
+  - en: 'You have a leader again, and want a former manager back. The steps are the same as for:'
+    zh-CN: 领导者已经恢复，想把原来的管理节点加回来。步骤与这一条相同：
     see: damaged-raft-log
 ---
 id: deadline-exceeded
@@ -234,14 +239,14 @@ en:
     - The node is still connected, or it's still a manager.
     - If its name is ambiguous, the machine has joined twice, and its old entry is still there.
   first: Docker only removes a node that's `Down` and has no manager status.
-  fix: If two nodes have the same name, use the ID of the one that's `Down`.
+  fix: A running node should be drained before it leaves the swarm, and a manager has to be demoted. Local volumes don't move with the tasks, so go through your case below. If two nodes have the same name, use the ID of the one that's `Down`.
 zh-CN:
   title: 节点暂时不能删除
   causes:
     - 节点仍然在线，或者仍然是管理节点。
     - 提示 ambiguous，说明这台机器加入过两次，旧记录还在。
   first: 状态为 `Down` 且 MANAGER STATUS 为空的节点才能删除。
-  fix: 节点重名时，改用状态为 `Down` 的那个节点的 ID。
+  fix: 还在运行的节点要先排空，再退出集群；管理节点还要先降级。本地卷不会跟着任务迁移，所以按下面对应的情况来操作。节点重名时，改用状态为 `Down` 的那个节点的 ID。
 cases:
   - en: 'It''s a manager that''s still running:'
     zh-CN: 它是仍在运行的管理节点：
@@ -256,13 +261,13 @@ cases:
           wrk1$ ls -R "$(docker info -f '{{.DockerRootDir}}')/swarm" 2>&1 | grep -E '\.wal$|^ls:' || echo no Raft log
         shows: no Raft log
     advice:
-      en: A worker is `Down` once it has left the swarm. Before that, note its labels, and find out which data only exists on its disk.
-      zh-CN: 工作节点退出集群后才会变成 `Down`。在此之前，先记下它的标签，并查清哪些数据只存在于它的磁盘上。
+      en: Note its labels, and find out which data only exists on its disk. On a manager, drain it with `docker node update --availability drain NODE`, and wait until its tasks are running on other nodes. Then run `docker swarm leave` on the worker. Once it's `Down`, `docker node rm NODE` works.
+      zh-CN: 先记下它的标签，并查清哪些数据只存在于它的磁盘上。在管理节点上用 `docker node update --availability drain NODE` 排空它，等任务都在别的节点上运行起来，再到这个工作节点上执行 `docker swarm leave`。状态变成 `Down` 以后，`docker node rm NODE` 就能成功。
     warning:
-      en: Removing a node deletes its labels and its tasks' logs. Local volumes don't move, so a database would start empty on another node. Services that are tied to this node stop, and so can those whose last deploy failed.
-      zh-CN: 删除节点后，它的标签和任务日志都会丢失。本地卷不会跟着迁移，数据库到了别的节点上会是空的。限定在这个节点上的服务会中断，上次部署失败的服务也可能中断。
-    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
-    lesson: quick-start-swarm/leave
+      en: Draining stops tasks before their replacements are running, so a service with all its replicas there is briefly down. Removing a node deletes its labels and its tasks' logs. Local volumes don't move, so a database would start empty on another node. Services that are tied to this node stop, and so can those whose last deploy failed.
+      zh-CN: 排空时旧任务先停、新任务后起，副本全在这个节点上的服务会短暂中断。删除节点后，它的标签和任务日志都会丢失。本地卷不会跟着迁移，数据库到了别的节点上会是空的。限定在这个节点上的服务会中断，上次部署失败的服务也可能中断。
+    guide: https://docs.docker.com/engine/swarm/swarm-tutorial/drain-node/
+    lesson: quick-start-swarm/drain
   - en: It's a manager that's down for good.
     zh-CN: 它是已经彻底下线的管理节点。
     checks:
@@ -272,13 +277,13 @@ cases:
           mgr1$ docker node inspect --format 'state: {{.Status.State}}' mgr3
         shows: 'state: down'
     advice:
-      en: A manager counts towards the quorum until it's demoted, and Docker only removes it after that. Note its labels first. After `--force-new-cluster`, demoting fails, which doesn't matter.
-      zh-CN: 管理节点降级之前一直计入法定人数，降级之后 Docker 才允许删除。先记下它的标签。执行过 `--force-new-cluster` 的话降级会报错，不用管它。
+      en: A manager counts towards the quorum until it's demoted. Note its labels, demote it with `docker node demote NODE`, and then run `docker node rm NODE`. After `--force-new-cluster`, demoting fails, which doesn't matter.
+      zh-CN: 管理节点降级之前一直计入法定人数。先记下它的标签，用 `docker node demote NODE` 降级，再执行 `docker node rm NODE`。执行过 `--force-new-cluster` 的话降级会报错，不用管它。
     warning:
       en: Removing a node deletes its labels, and the machine can only come back as a new node.
       zh-CN: 删除节点后，它的标签会丢失，这台机器以后只能作为新节点加入。
     guide: https://docs.docker.com/engine/swarm/admin_guide/#forcibly-remove-a-node
-    lesson: deep-dive-managers/three
+    lesson: swarm-managers/replace
 ---
 id: manager-cannot-leave
 messages: |
@@ -292,6 +297,8 @@ cluster: { managers: 2, workers: 0 }
 probe: mgr2$ docker swarm leave
 first: mgr1$ docker node ls
 fix: |
+  mgr1$ docker node update --availability drain mgr2
+  # wait 20s
   mgr1$ docker node demote mgr2
   # wait 15s
   mgr2$ docker swarm leave
@@ -302,14 +309,14 @@ en:
     - A manager that leaves still counts towards the quorum, so Docker stops you.
     - It's the last manager, or too few of the others are reachable.
   first: Count the managers that would still be reachable without it.
-  fix: 'Only a worker can go without harming the quorum, and the swarm always needs a manager. Don''t add `--force`: the manager would still count, so the others can lose their quorum, and the last manager erases the swarm.'
+  fix: 'Only a worker can go without harming the quorum, so a manager has to be demoted first, and the swarm always needs another one. Don''t add `--force`: the manager would still count, so the others can lose their quorum, and the last manager erases the swarm.'
 zh-CN:
   title: 集群还需要这个管理节点
   causes:
     - 管理节点直接退出后仍会计入法定人数，所以 Docker 拦住了你。
     - 它是最后一个管理节点，或者其余可达的管理节点太少。
   first: 数一数除它之外还有几个可达的管理节点。
-  fix: 只有工作节点退出才不影响法定人数，而且集群至少要有一个管理节点。不要加 `--force`：这个节点仍会计入法定人数，其余管理节点可能因此失去法定人数；如果是最后一个，整个集群都会被清空。
+  fix: 只有工作节点退出才不影响法定人数，所以管理节点要先降级，而且集群里还得有别的管理节点。不要加 `--force`：这个节点仍会计入法定人数，其余管理节点可能因此失去法定人数；如果是最后一个，整个集群都会被清空。
 cases:
   - en: 'The swarm has no leader:'
     zh-CN: 集群没有领导者：
@@ -328,14 +335,15 @@ cases:
         zh-CN: 在要保留的管理节点上，确认所有管理节点都可达。
         run: mgr1$ docker node ls --filter role=manager --format '{{.ManagerStatus}}' 2>&1 | grep -Ev '^(Leader|Reachable)$' || echo all reachable
         shows: all reachable
+    copy: running
     advice:
-      en: Docker lets the node go once it has been demoted to a worker. Before that, keep a private copy of Docker's `swarm` folder from a manager that stays.
-      zh-CN: 节点降级为工作节点后，Docker 就不再阻拦。在此之前，先从要保留的管理节点上复制一份 `swarm` 目录，副本不要外泄。
+      en: On a manager that stays, drain the node with `docker node update --availability drain NODE`, and wait until its tasks are running on other nodes. Then demote it with `docker node demote NODE`. Once `docker node ls` shows no manager status for it, run `docker swarm leave` on it, without `--force`. If it's the only manager, promote another node before all this.
+      zh-CN: 在要保留的管理节点上，用 `docker node update --availability drain NODE` 排空它，等任务都在别的节点上运行起来，再用 `docker node demote NODE` 降级。等 `docker node ls` 里它的 MANAGER STATUS 变成空的，再到它上面执行 `docker swarm leave`，不要加 `--force`。如果它是唯一的管理节点，要先提升另一个节点。
     warning:
-      en: Demoting deletes the node's copy of the swarm's data. With only one or two managers left, you can't afford to lose another. Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
-      zh-CN: 降级会删除它保存的那份集群数据。如果只剩一两个管理节点，就一个都不能再坏了。退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
-    guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
-    lesson: quick-start-swarm/leave
+      en: Draining briefly stops a service that has all its replicas there. Demoting deletes the node's copy of the swarm's data. With only one or two managers left, you can't afford to lose another. Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
+      zh-CN: 排空时，副本全在这个节点上的服务会短暂中断。降级会删除它保存的那份集群数据。如果只剩一两个管理节点，就一个都不能再坏了。退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
+    guide: https://docs.docker.com/engine/swarm/manage-nodes/#promote-or-demote-a-node
+    lesson: deep-dive-build/leak
 ---
 id: swarm-locked
 messages: |
@@ -410,8 +418,8 @@ zh-CN:
   first: 先确认时钟准不准，再看报错里的日期。只要列出了 `raft`，这就是（或曾经是）管理节点。
   fix: 不要照着报错直接退出集群。管理节点可能存着集群仅有的一份数据，而 Docker 会不加确认地清空。
 cases:
-  - en: 'The clock is wrong:'
-    zh-CN: 时钟不准：
+  - en: 'The clock is wrong, or the certificate isn''t valid yet:'
+    zh-CN: 时钟不准，或者证书还没到生效时间：
     see: clocks-differ
   - en: It's a worker, and the managers are working.
     zh-CN: 它是工作节点，而管理节点都正常。
@@ -427,15 +435,15 @@ cases:
         run: mgr1$ docker node ls
         shows: Leader
     advice:
-      en: A worker gets a new certificate by joining as a new node, which has none of the old one's labels.
-      zh-CN: 工作节点以新节点的身份加入，就能拿到新证书，但原来的标签不会保留。
+      en: A worker gets a new certificate by joining as a new node. Note its labels, run `docker swarm leave` on it, and join again. Then give the new node those labels.
+      zh-CN: 工作节点以新节点的身份加入，就能拿到新证书。先记下它的标签，在它上面执行 `docker swarm leave`，再重新加入，然后给新节点补上标签。
     warning:
       en: Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
       zh-CN: 退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。
     guide: https://docs.docker.com/engine/swarm/manage-nodes/#leave-the-swarm
     lesson: quick-start-swarm/leave
-  - en: 'It''s a manager, and another one is still working. The checks and risks are the same as for:'
-    zh-CN: 它是管理节点，而且还有别的管理节点正常。要做的检查和风险与这一条相同：
+  - en: 'It''s a manager, and another one is still working. The steps are the same as for:'
+    zh-CN: 它是管理节点，而且还有别的管理节点正常。步骤与这一条相同：
     see: damaged-raft-log
   - en: All managers' certificates have expired.
     zh-CN: 所有管理节点的证书都过期了。
@@ -444,14 +452,14 @@ cases:
         zh-CN: 确定时钟没问题之后，在每个管理节点上确认证书确实过期了。
         run: mgr1$ docker info --format '{{.Swarm.Error}}'
         shows: expired
+    copy: idle
     advice:
-      en: Your swarm is still on their disks, but Docker has no command that renews an expired certificate. A manager only starts at a date on which its certificate was valid, and only a running swarm can issue new ones. Keep a private copy of each manager's `swarm` folder, and try any rescue on copies of the machines first.
-      zh-CN: 集群数据还在它们的磁盘上，但 Docker 没有给过期证书续期的命令。时钟处在证书有效期内，管理节点才能启动；集群运行起来，才能签发新证书。先把每个管理节点的 `swarm` 目录各复制一份，副本不要外泄。任何抢救办法都先在机器的副本上试。
+      en: Your swarm is still on their disks, but Docker has no command or guide for this, so try it on copies of the machines first. On every node, turn NTP off, set the clock to the same day on which all certificates were valid, and restart Docker. Once all nodes are `Ready`, rotate the CA with a `--cert-expiry` that reaches well past the real date. Then turn NTP back on everywhere.
+      zh-CN: 集群数据还在它们的磁盘上，但 Docker 没有对应的命令和指南，所以先在机器的副本上试。在每个节点上关闭 NTP，把时钟调到所有证书都还有效的同一天，再重启 Docker。等所有节点都是 `Ready`，轮换 CA，并用 `--cert-expiry` 让有效期远远超过真实的日期。最后在所有节点上重新开启 NTP。
     warning:
       en: With the clocks set back, your services run with the wrong date. Rotating the CA waits for every node, and replaces both join tokens and the root certificate, even one that you provided. New certificates that don't reach past today expire again as soon as the clocks are right.
       zh-CN: 时钟调回去以后，服务会以错误的日期运行。轮换 CA 要等所有节点响应，还会替换两个加入令牌和根证书（包括你自己提供的）。如果新证书的有效期覆盖不到今天，时钟一恢复，它们又会过期。
-    guide: https://docs.docker.com/engine/swarm/how-swarm-mode-works/pki/#rotating-the-ca-certificate
-    lesson: deep-dive-backup/backup
+    lesson: incident-out-of-the-crate/incident
 ---
 id: damaged-raft-log
 messages: |
@@ -496,13 +504,29 @@ cases:
           mgr1$ docker node inspect --format 'state: {{.Status.State}}' mgr3
         shows: 'state: down'
     advice:
-      en: The working managers have all of the swarm's data, and pass it on to a machine that joins as a new manager. Note the broken node's labels first.
-      zh-CN: 正常的管理节点存有完整的集群数据，新的管理节点加入后会自动同步。先记下故障节点的标签。
+      en: The working managers have all of the swarm's data. On one of them, note the broken node's labels, demote it with `docker node demote NODE`, and run `docker node rm NODE`. On the broken machine, stop Docker and `docker.socket`, move the `swarm` folder aside, out of Docker's data folder, and start Docker again. That's the "fresh state" in Docker's guide, and joining fails without it. Then join with the manager token, and put the labels back. After `--force-new-cluster`, demoting fails, which doesn't matter.
+      zh-CN: 正常的管理节点存有完整的集群数据。在其中一台上记下故障节点的标签，用 `docker node demote NODE` 降级，再执行 `docker node rm NODE`。然后到故障机器上，停止 Docker 和 `docker.socket`，把 `swarm` 目录挪到 Docker 数据目录之外保存，再启动 Docker。这就是 Docker 指南里说的 fresh state，少了这一步就加入不了。最后用管理节点的令牌加入，并补上标签。执行过 `--force-new-cluster` 的话降级会报错，不用管它。
     warning:
       en: 'Replacing a manager deletes the node''s labels, and stops the containers on its machine. Named volumes stay. An old backup or another manager''s log is no substitute: it can crash Docker.'
       zh-CN: 替换管理节点会删除它的标签，并停止本机的容器，具名卷不受影响。不能拿旧备份或别的管理节点的日志来顶替，那可能让 Docker 崩溃。
     guide: https://docs.docker.com/engine/swarm/admin_guide/#troubleshoot-a-manager-node
-    lesson: deep-dive-backup/whole
+    lesson: swarm-managers/replace
+  - en: You've removed the broken manager from the swarm, but it can't join again.
+    zh-CN: 故障的管理节点已经从集群里删除，却没法重新加入。
+    checks:
+      - en: On a working manager of the same swarm, make sure that it has a quorum, and no longer lists the broken node.
+        zh-CN: 在同一个集群里正常的管理节点上，确认它够法定人数，而且节点列表里已经没有故障节点。
+        run: |
+          mgr1$ docker node ls --format '{{.Hostname}}' 2>&1 | grep -E '^mgr3$| ' || echo not listed
+        shows: not listed
+    advice:
+      en: The machine still has its old identity. On it, stop Docker and `docker.socket`, move the `swarm` folder aside, out of Docker's data folder, and start Docker again. Then join with the manager token.
+      zh-CN: 这台机器还带着原来的身份。在它上面停止 Docker 和 `docker.socket`，把 `swarm` 目录挪到 Docker 数据目录之外保存，再启动 Docker，然后用管理节点的令牌加入。
+    warning:
+      en: That stops the containers on the machine, and the new node has none of the old one's labels. Named volumes stay.
+      zh-CN: 本机的容器会停止，新节点也没有原来的标签。具名卷不受影响。
+    guide: https://docs.docker.com/engine/swarm/admin_guide/#troubleshoot-a-manager-node
+    lesson: swarm-managers/replace
   - en: 'The other managers are running, but have no leader:'
     zh-CN: 其他管理节点在运行，但没有领导者：
     see: no-leader
@@ -523,8 +547,8 @@ cases:
         run: mgr1$ tar -tzf swarm.bkp | grep "^$(docker info -f '{{.DockerRootDir}}' | cut -c 2-)/swarm/raft/"
         shows: wal-v3-encrypted
     advice:
-      en: A backup brings the swarm back as it was then. Keep a private copy of the damaged `swarm` folder, and try the backup on a machine that can't reach your nodes first. A single manager doesn't need the `--force-new-cluster` from Docker's guide, which fails with autolock.
-      zh-CN: 备份只能让集群回到备份时的状态。先把损坏的 `swarm` 目录复制一份，副本不要外泄，再到一台连不上现有节点的机器上试一试这份备份。只有一个管理节点时，用不着 Docker 指南里的 `--force-new-cluster`，开启自动锁定后它还会失败。
+      en: A backup brings the swarm back as it was then. Try it on a machine that can't reach your nodes first. Where Docker's guide empties the `swarm` folder, move the damaged one aside instead, while Docker is stopped. A single manager doesn't need the guide's `--force-new-cluster`, which fails with autolock.
+      zh-CN: 备份只能让集群回到备份时的状态。先到一台连不上现有节点的机器上试一试这份备份。Docker 指南里有一步是清空 `swarm` 目录，改成在 Docker 停止后把损坏的目录挪到别处保存。只有一个管理节点时，用不着 Docker 指南里的 `--force-new-cluster`，开启自动锁定后它还会失败。
     warning:
       en: 'An archive of Docker''s whole folder also has your volumes, and unpacking all of it overwrites your databases with old data. Even the `swarm` folder alone undoes every later change: newer services and secrets disappear, and newer nodes have to join again. The machine''s containers stop.'
       zh-CN: 如果备份的是 Docker 的整个数据目录，里面还有卷，全部解压会用旧数据覆盖你的数据库。即使只涉及 `swarm` 目录，备份之后的修改也会全部撤销：后来创建的服务和 secret 会消失，后来加入的节点要重新加入。本机的容器也会停止。
@@ -543,13 +567,12 @@ cases:
         run: mgr1$ docker info --format '{{.Swarm.Error}}'
         shows: raft node
     advice:
-      en: The workers' containers may now have the last copy of your secrets. While they're running, dump your databases, copy what's in `/run/secrets`, and note which node has which volume. Keep the damaged `swarm` folder, too.
-      zh-CN: secret 可能只剩工作节点容器里的那一份了。趁容器还在运行，导出数据库，复制 `/run/secrets` 里的内容，并记下每个卷在哪个节点上。损坏的 `swarm` 目录也要留着。
+      en: You need a new swarm, and the workers' containers may now have the last copy of your secrets. While they're running, dump your databases, copy what's in `/run/secrets`, and note which node has which volume. Only then, on the manager, stop Docker and `docker.socket`, move the `swarm` folder aside, out of Docker's data folder, and start Docker again. Create a swarm there, let each worker leave the old one and join it, and deploy your stacks again.
+      zh-CN: 只能新建集群了，而 secret 可能只剩工作节点容器里的那一份。趁容器还在运行，导出数据库，复制 `/run/secrets` 里的内容，并记下每个卷在哪个节点上。这些都做完，再到管理节点上停止 Docker 和 `docker.socket`，把 `swarm` 目录挪到 Docker 数据目录之外保存，再启动 Docker。然后新建集群，让各个工作节点退出旧集群、加入新集群，再重新部署 stack。
     warning:
       en: A new swarm has none of your services, secrets, configs, networks or node labels, and a worker that moves to it loses its containers. Named volumes stay, but a database only finds its own on the same node and under the same stack name.
       zh-CN: 新集群里没有原来的服务、secret、config、网络和节点标签，工作节点迁过去时，它的容器也会被删除。具名卷会保留，但节点和 stack 名都不变，数据库才能找到自己的卷。
-    guide: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-disaster
-    lesson: deep-dive-backup/backup
+    lesson: quick-start-swarm/again
 ---
 id: disk-full
 messages: |
@@ -571,6 +594,16 @@ zh-CN:
   first: 在报错的节点上执行。Docker 的统计不包含日志。
   fix: 只有扩容磁盘不会丢任何东西。不要清理卷，也不要删除 Docker 数据目录里的文件。数据库只要暂时没有容器，它的卷就会被当成未使用。
 cases:
+  - en: Container logs have filled it.
+    zh-CN: 磁盘是被容器日志占满的。
+    advice:
+      en: '`docker system df` leaves logs out, so look for large `*-json.log` files under `containers` in Docker''s folder. Give the service a `max-size` in its `logging` options, and deploy it once there''s room for new containers. An old log stays until its container is removed, and Swarm keeps stopped tasks'' containers, so pruning them is what frees the space.'
+      zh-CN: '`docker system df` 不统计日志，要到 Docker 数据目录的 `containers` 下面找很大的 `*-json.log`。在服务的 `logging` 选项里设置 `max-size`，等磁盘放得下新容器了再部署。旧日志要等容器删除后才会消失，而 Swarm 会保留已停止任务的容器，所以清理掉这些容器才能腾出空间。'
+    warning:
+      en: The change replaces the service's tasks, which get empty anonymous volumes. Pruning takes all stopped containers, with their files and logs. A `max-size` in `daemon.json` needs a restart of Docker, and only applies to new containers.
+      zh-CN: 这个修改会替换服务的任务，新任务的匿名卷是空的。清理会删除所有已停止的容器，连同里面的文件和日志。写在 `daemon.json` 里的 `max-size` 要重启 Docker 才生效，而且只对新容器有效。
+    guide: https://docs.docker.com/engine/logging/drivers/json-file/
+    lesson: ship-script/disks
   - en: You can't enlarge the disk.
     zh-CN: 磁盘没法扩容。
     advice:

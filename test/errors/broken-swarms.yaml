@@ -64,6 +64,12 @@
 - name: one of two managers has a damaged log
   managers: 2
   damage: mgr2$ systemctl stop docker; sed -i 's/^./#/' /var/lib/docker/swarm/raft/wal*/*; systemctl start docker
+- name: a manager with a damaged log has been demoted and removed
+  managers: 3
+  damage: |
+    mgr3$ systemctl stop docker; sed -i 's/^./#/' /var/lib/docker/swarm/raft/wal*/*; systemctl start docker
+    # wait 45s
+    mgr1$ docker node demote mgr3; sleep 10; docker node rm mgr3
 - name: the leader of three managers with two addresses and autolock has a damaged log
   managers: 3
   addresses: 2

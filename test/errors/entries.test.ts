@@ -35,7 +35,7 @@ it.each([
 	['shows:', 'show:', 'Did you mean `shows`?'],
 	['first: mgr1$ docker service ls', 'first: mgr1$ docker pull nginx', 'known to change nothing'],
 	['run: mgr1$ docker service ls', 'run: mgr1$ docker volume prune -f; docker service ls', 'known to change nothing'],
-	['  - en: The other service', '  - guide: https://docs.docker.com/\n    en: The other service', 'needs all of'],
+	['  - en: The other service', '  - guide: https://docs.docker.com/\n    en: The other service', 'needs both'],
 	['  - en: The other service', '  - see: earlier\n    en: The other service', 'either `advice` or `see`'],
 	['  causes:', '  reasons:', 'Allowed: title, causes, first, fix'],
 	['title: Another service has published the port', 'title: [a]', 'must be text'],
@@ -60,6 +60,6 @@ it.each([
 	"echo '{}' > /etc/docker/daemon.json",
 	'docker run -v /:/host alpine rm /host/etc/exports',
 	'some-new-tool'
-])('refuses %j as a fix without a guide', (command) => {
+])('refuses %j as a fix without a warning and a lesson', (command) => {
 	expect(() => parse(EXAMPLE.replace(/(?<=mgr1\$ )docker service update.*/, () => command))).toThrow('may delete data');
 });

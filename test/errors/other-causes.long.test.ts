@@ -2,9 +2,11 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import type { ErrorEntry } from '../../src/core/lesson/errors/entry.ts';
 import { ErrorMatcher } from '../../src/core/lesson/errors/matcher.ts';
+import { numberedMachines } from '../../src/core/world/cluster-shape.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
 import { BrokenSwarm, DAMAGES } from './broken-swarm.ts';
 import { adviceOf, follow, type Advice } from './reader.ts';
+import { ScriptedSwarm } from './scripted-swarm.ts';
 
 const entries = readErrors('lessons', 'en');
 const matcher = new ErrorMatcher(entries);
@@ -14,7 +16,7 @@ const RISKY = entries
 	.flatMap(adviceOf)
 	.filter(({ steps }) => steps.some(({ shows }) => shows !== undefined));
 /** Examples whose fix applies unchanged to any swarm with the same error. */
-const GENERAL_EXAMPLES = ['swarm-locked: the example', 'clocks-differ: the example'];
+const GENERAL_EXAMPLES = ['swarm-locked: the example'];
 /** The one fix that gives up a swarm. Only the reader knows whether there's a backup, so no check can test that. */
 const LAST_RESORT = "damaged-raft-log: It's the only manager, and you have no backup.";
 const counts = { stopped: 0, played: 0 };
@@ -103,6 +105,40 @@ test("with autolock, a lost manager's own backup restores the quorum, as no-lead
 	expect(repair(swarm)).toContain('docker swarm unlock');
 	expect(swarm.workingManagers()).toEqual(['mgr1', 'mgr2']);
 });
+
+/** Returns a swarm that was created while its only manager had the wrong time, and a machine that can't join it. */
+function withWrongClock(date: string): { swarm: ScriptedSwarm; join: () => number; restart: () => string } {
+	const swarm = new ScriptedSwarm({ machines: numberedMachines(1, 1), formed: false, network: '192.168.1.' }, 1);
+	swarm.run('mgr1', `timedatectl set-ntp false; date -s '${date}'; docker swarm init`);
+	const join = (): number => swarm.run('wrk1', 'docker swarm join --token {{worker-token}} mgr1:2377').code;
+	const restart = (): string => swarm.run('mgr1', 'systemctl restart docker; sleep 60; docker info').output;
+	expect(join()).toBe(1);
+	const [newcomer] = adviceOf(entries.find(({ id }) => id === 'clocks-differ')!);
+	expect(follow(newcomer!, swarm, 'wrk1', 'mgr1').hasActed).toBe(false);
+	return { swarm, join, restart };
+}
+
+test("a manager whose clock is ahead has to wait for its certificates' dates, as clocks-differ says", () => {
+	const { swarm, join, restart } = withWrongClock('+15 minutes');
+	swarm.run('mgr1', 'timedatectl set-ntp true; sleep 30; docker swarm ca --rotate -q');
+	expect(restart()).toContain('Swarm: error');
+	swarm.run('mgr1', "timedatectl set-ntp false; date -s '+15 minutes'");
+	expect(restart()).toContain('Swarm: active');
+	swarm.wait(15 * 60);
+	swarm.run('mgr1', 'timedatectl set-ntp true; sleep 30');
+	expect([join(), restart()]).toEqual([0, expect.stringContaining('Swarm: active')]);
+});
+
+test.each(['still wrong', 'corrected too early'])(
+	'a manager whose clock is far behind and %s needs longer certificates',
+	(clock) => {
+		const { swarm, join, restart } = withWrongClock('100 days ago');
+		if (clock !== 'still wrong')
+			swarm.run('mgr1', "timedatectl set-ntp true; sleep 60; timedatectl set-ntp false; date -s '100 days ago'");
+		swarm.run('mgr1', 'docker swarm ca --rotate -q --cert-expiry 8760h; timedatectl set-ntp true; sleep 30');
+		expect([join(), restart()]).toEqual([0, expect.stringContaining('Swarm: active')]);
+	}
+);
 
 test('no-leader lists all of five managers', () => {
 	const swarm = new BrokenSwarm({ name: '', managers: 5, lost: ['mgr3', 'mgr4', 'mgr5'] });

@@ -16,6 +16,16 @@
   - run: |
       wrk1$ docker swarm leave
 
+'clocks-differ: A node of the swarm':
+  - run: |
+      mgr1$ timedatectl set-ntp true
+      # wait 5s
+
+"damaged-raft-log: You've removed":
+  - run: |
+      mgr3$ root=$(docker info -f '{{.DockerRootDir}}') && systemctl stop docker.socket docker && mv "$root/swarm" /root/swarm-old-$(date +%s) && systemctl start docker
+      mgr3$ docker swarm join --token {{manager-token}} mgr1:2377
+
 'no-leader: The other managers are lost for good, and autolock is off':
   - run: |
       mgr1$ docker swarm init --force-new-cluster --advertise-addr $(docker info --format '{{.Swarm.NodeAddr}}')

@@ -19,7 +19,10 @@
 	}
 
 	let { errorCase, uncopyable, words, page, isOpen, command, lesson }: Props = $props();
-	let { text, see, checks, advice, warning, guide, isExample } = $derived(errorCase);
+	let { text, see, checks, copy, advice, warning, guide, lesson: step, isExample } = $derived(errorCase);
+
+	const COPY = 'cp -a swarm /root/swarm-copy';
+	const BACKUP_GUIDE = 'https://docs.docker.com/engine/swarm/admin_guide/#back-up-the-swarm';
 </script>
 
 {#if see}
@@ -40,12 +43,19 @@
 				{/each}
 			</ol>
 		{/if}
+		{#if copy}
+			<p>
+				<Coded text={words.copy.how.replace('{command}', COPY)} uncopyable={[COPY]} />
+				{words.copy[copy]}
+				<a href={BACKUP_GUIDE} target={page ? '_blank' : undefined} rel="noreferrer">{words.copy.guide}</a>
+			</p>
+		{/if}
 		{#if advice}<p><Coded text={advice} {uncopyable} /></p>{/if}
 		{#if warning}<p class="warning"><b>{words.warning}</b> <Coded text={warning} {uncopyable} /></p>{/if}
-		{#if guide}
+		{#if step}
 			<p class="links">
-				<a href={guide.url} target={page ? '_blank' : undefined} rel="noreferrer">{words.guide}</a>
-				{@render lesson(guide.lesson)}
+				{#if guide}<a href={guide} target={page ? '_blank' : undefined} rel="noreferrer">{words.guide}</a>{/if}
+				{@render lesson(step)}
 			</p>
 		{/if}
 	</details>

@@ -29,7 +29,7 @@
 	/** If several cases have advice, they start closed, so that the reader has to choose one before reading it. */
 	let hasOneWay = $derived(cases.filter(({ see }) => !see).length === 1);
 	/** A repair that deletes data is only shown beside the cluster that it's meant for. */
-	let isRepairShown = $derived(page !== '' || !cases.some(({ isExample, guide }) => isExample && guide));
+	let isRepairShown = $derived(page !== '' || !cases.some((one) => one.isExample && one.lesson));
 </script>
 
 <div>

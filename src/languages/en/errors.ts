@@ -49,6 +49,13 @@ export const errors = {
 	checks: 'These checks change nothing. Run them as root, with your own names.',
 	exampleCase: 'The example cluster has this case.',
 	shows: "If you don't see `{words}`, this isn't your case.",
+	copy: {
+		how: "First copy the manager's `swarm` folder, and keep the copy private, because it has the swarm's keys. Go to the folder that `docker info -f '{{.DockerRootDir}}'` prints, and run `{command}`.",
+		idle: "The swarm node isn't running, so you don't have to stop Docker for that.",
+		running:
+			"The copy is only reliable if Docker is stopped. But that stops the machine's containers, locks a manager with autolock, and can cost the quorum. If you can't afford that, copy it while Docker is running.",
+		guide: "Read Docker's guide to backups"
+	},
 	warning: 'Careful:',
 	guide: "Read Docker's guide",
 	lesson: 'Rehearse in our lesson',

@@ -47,11 +47,12 @@ export interface ErrorCase {
 	advice?: string;
 	/** What a repair destroys or interrupts. */
 	warning?: string;
-	/**
-	 * Set if a repair deletes, overwrites or restores something. `url` leads to Docker's documentation, and `lesson` is
-	 * where readers can rehearse, such as `deep-dive-backup/force`.
-	 */
-	guide?: { url: string; lesson: string };
+	/** Set if readers should copy the `swarm` folder first. It says whether the swarm node is running at that point. */
+	copy?: 'running' | 'idle';
+	/** Where readers can rehearse, such as `deep-dive-backup/force`. Set if a repair can cost data. */
+	lesson?: string;
+	/** A page of Docker's documentation, if one covers this case. */
+	guide?: string;
 	/** True if the example cluster has this cause. */
 	isExample: boolean;
 }

@@ -20,8 +20,10 @@ export function readCase(
 	readCommand: (script: YamlNode, isExample: boolean) => LessonCommand,
 	links: Link[]
 ): ErrorCase {
-	node.map([...LANGUAGES, 'see', 'example', 'checks', 'advice', 'warning', 'guide', 'lesson']);
+	node.map([...LANGUAGES, 'see', 'example', 'checks', 'copy', 'advice', 'warning', 'guide', 'lesson']);
 	if (node.has('see') === node.has('advice')) node.fail('a case needs either `advice` or `see`.');
+	if ((node.has('guide') || node.has('lesson')) && !(node.has('lesson') && node.has('warning')))
+		node.fail('a repair that can cost data needs both `warning` and `lesson`.');
 	const isExample = node.get('example', false).boolean();
 	const textOf = (key: string): string => node.get(key).map(LANGUAGES).need(language).string();
 	const readCheck = (check: YamlNode): ErrorCheck => ({
@@ -37,17 +39,22 @@ export function readCase(
 		checks: node.get('checks', []).list().map(readCheck),
 		...(node.has('advice') && { advice: textOf('advice') }),
 		...(node.has('warning') && { warning: textOf('warning') }),
-		...((node.has('guide') || node.has('lesson')) && { guide: readGuide(node) }),
+		...(node.has('copy') && { copy: readCopy(node.get('copy')) }),
+		...(node.has('lesson') && { lesson: node.get('lesson').string() }),
+		...(node.has('guide') && { guide: readGuide(node.get('guide')) }),
 		isExample
 	};
 	if (node.has('see')) links.push({ from: read, to: node.get('see') });
 	return read;
 }
 
-function readGuide(node: YamlNode): NonNullable<ErrorCase['guide']> {
-	if (!['guide', 'lesson', 'warning'].every((key) => node.has(key)))
-		node.fail('a repair that can cost data needs all of `warning`, `guide` and `lesson`.');
-	const url = node.get('guide').string();
-	if (!url.startsWith('https://docs.docker.com/')) node.get('guide').fail('`guide` must be a page of docs.docker.com.');
-	return { url, lesson: node.get('lesson').string() };
+function readGuide(node: YamlNode): string {
+	const url = node.string();
+	if (!url.startsWith('https://docs.docker.com/')) node.fail('`guide` must be a page of docs.docker.com.');
+	return url;
+}
+
+function readCopy(node: YamlNode): NonNullable<ErrorCase['copy']> {
+	const copy = node.string();
+	return copy === 'running' || copy === 'idle' ? copy : node.fail('`copy` must be `running` or `idle`.');
 }

@@ -95,8 +95,11 @@ class EntryBlock extends YamlBlock {
 		if (fix.some(({ type }) => type === 'fault'))
 			this.fail('fix', 'readers repeat the fix, so it can only have commands, file changes, `# wait` and `# until`.');
 		const drastic = fix.find((action) => action.type === 'command' && !isRoutine(action.text));
-		if (drastic?.type === 'command' && !cases.some(({ isExample, guide }) => isExample && guide))
-			this.fail('fix', `\`${drastic.text}\` may delete data, so it needs a case with \`example: true\` and \`guide\`.`);
+		if (drastic?.type === 'command' && !cases.some(({ isExample, lesson }) => isExample && lesson))
+			this.fail(
+				'fix',
+				`\`${drastic.text}\` may delete data, so it needs a case with \`example: true\` and \`lesson\`.`
+			);
 		if (fix.length === 0 && !hasRetry) this.fail('probe', 'an example needs `fix`, `retry` or both.');
 		return {
 			start: { version: 1, seed: 1, era: '29', cluster: this.cluster(), lesson: '', inputs: [], end: 0 },

@@ -98,6 +98,7 @@ const PROGRAMS: Readonly<Record<string, Test>> = {
 	mount: only('lt:', '', NO_OPERANDS),
 	// Without -z, nc sends whatever it reads.
 	nc: only('46nuvzw:', '', (options) => options.has('z')),
+	openssl: (args) => args.length === 5 && args.slice(0, 4).join(' ') === 'x509 -noout -dates -in',
 	sed: only('Enrsuze:', 'null-data quiet regexp-extended silent expression:e', (options) =>
 		(options.has('e') ? options.values('e') : options.operands.slice(0, 1)).every(
 			(script) => script.replace(SED_PART, '') === ''
