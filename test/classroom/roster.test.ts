@@ -44,6 +44,7 @@ const FILES: [string, string | Buffer, string[] | string][] = [
 		['Lima, José', 'c@example.org', 'Ben Müller']
 	],
 	["Outlook's recipients", 'Lima, José <j@example.org>; Müller, Ben <b@example.org>', ['Lima, José', 'Müller, Ben']],
+	['an apostrophe', "Dan O'Roy <dan.o'roy@example.org>, Ben Müller <b@example.org>", ["Dan O'Roy", 'Ben Müller']],
 	['Chinese recipients', '"李娜"<l@example.org>；王小明<w@example.org>', CHINESE],
 	['addresses beside names', 'José Lima (j@example.org)\nBen Müller - b@example.org', BOTH],
 	['addresses in brackets on one line', 'José Lima (j@example.org), Ben Müller (b@example.org)', BOTH],

@@ -312,7 +312,16 @@ describe("Gradescope's results", () => {
 			output: 'Verified',
 			output_format: 'text',
 			extra_data: { verdict: 'verified' },
-			tests: [{ name: title, number: '1', score: STEP, max_score: 10, output: t.steps(1, lesson.steps.length, 0) }]
+			tests: [
+				{
+					name: title,
+					number: '1',
+					score: STEP,
+					max_score: 10,
+					output: t.steps(1, lesson.steps.length, 0),
+					extra_data: { lesson: lesson.id }
+				}
+			]
 		});
 	});
 

@@ -1,11 +1,12 @@
 // Splits a roster's text into rows and cells. It can be CSV, a Markdown table, an email's recipients or a plain list.
 import { dsvFormat } from 'd3';
 
-const ADDRESS = String.raw`[^\s<>()[\],;，；、"']+@[^\s<>()[\],;，；、"']+`;
+const ADDRESS_PART = String.raw`[^\s@<>()（）[\],;，；、"]+`;
+const ADDRESS = `${ADDRESS_PART}@${ADDRESS_PART}`;
 const BRACKETED_ADDRESS = new RegExp(String.raw`[<(（[](?:mailto:)?${ADDRESS}[>)）\]]`, 'g');
 const LIST_SIGN = /[,;，；、]/;
 /** Matches the line under a Markdown table's headings, and the borders of tables that programs print. */
-const RULE = /^(?=.*[-=]{2}|.*\|.*-)[\s|:+=-]+$/;
+const RULE = /^[\s|:+]*[-=][\s|:+=-]+$/;
 /** Matches a name of several words, or a Chinese one. */
 export const WHOLE_NAME = /^(?:\p{L}[\p{L}\p{M}.'’-]*(?: [\p{L}\p{M}.'’-]+)+|[\p{sc=Han}·]{2,})$/u;
 
@@ -40,14 +41,14 @@ function recipientsIn(lines: readonly string[]): string[] | undefined {
 	const text = lines.map((line) => line.replace(/^\s*(?:to|b?cc|an|收件人|抄送)\s*[:：]/i, '')).join('\n');
 	// An address in a cell of its own, or with further cells behind it, belongs to a table.
 	const isList = (line: string): boolean =>
-		/[^\s,;]\s*</.test(line) && (line.split('@').length > 2 || /@[^,;]*[,;\s]*$/.test(line));
+		/[^\s,;]\s*</.test(line) && (line.split('@').length > 2 || !/[,;]\s*[^\s,;]/.test(line.split('@')[1]!));
 	const withAddress = text.split('\n').filter((line) => line.search(BRACKETED_ADDRESS) >= 0);
 	if (withAddress.length === 0 || !withAddress.every(isList) || (lines.length > 1 && !/[@<]/.test(lines[0]!)))
 		return undefined;
 	// Outlook doesn't quote "Okafor, Ben", so a comma only ends a recipient after an address.
 	return text
-		.replace(/\n(?=\s*<)/g, ' ')
-		.replace(new RegExp(String.raw`(@[^\s,，、;]*)\s*[,，、]`, 'g'), '$1;')
+		.replace(/\n(?= *<)/g, ' ')
+		.replace(/(@[^\s@,，、;]*)\s*[,，、]/g, '$1;')
 		.split(/[;；\n]/);
 }
 
@@ -102,6 +103,6 @@ function cleanCell(cell: string): string {
 	const name = text
 		.replace(BRACKETED_ADDRESS, '')
 		.replace(new RegExp(`(?:^| )${ADDRESS}`, 'g'), '')
-		.replace(/^[\s"':–-]+|[\s"',;:–-]+$/g, '');
+		.replace(/^[\s"':–-]+|(?<![\s"',;:–-])[\s"',;:–-]+$/g, '');
 	return name || text.replace(/^<|>$/g, '');
 }

@@ -31,10 +31,9 @@ export const classTexts = {
 		remove: 'Remove the roster',
 		columns: 'Columns with the name',
 		count: (n: number): string => units(n, 'name'),
-		skipped: (lines: readonly string[]): string =>
-			`These lines don't look like names, so they're left out: ${lines.join('; ')}`,
-		unused: (cell: string): string =>
-			`"${cell}" and the rest of its column are left out. If those are learners too, put each name on its own line.`,
+		skipped: (text: string): string => `These lines don't look like names, so they're left out: ${text}`,
+		unused: (name: string): string =>
+			`"${name}" and the rest of its column are left out. If those are learners too, put each name on its own line.`,
 		missing: (n: number, of: number): string => `${n} of ${of} missing:`,
 		complete: 'Everybody on the roster has joined or handed in.',
 		unlisted: 'Not on the roster:',

@@ -117,8 +117,12 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await press(ana, t.handIn.save);
 	await says(ana, CARD, t.handIn.failed);
 	await ana.context().unroute('**/hand-in');
+	// By Ana's own clock, the due date has passed.
+	await ana.evaluate(() => void (Date.now = () => new Date().getTime() + 100 * 365 * 86_400_000));
 	await press(ana, t.handIn.save);
 	await says(ana, CARD, t.handIn.arrived('').slice(0, -1));
+	expect(await ana.locator(`${CARD} [role=status]`).textContent()).toContain(`, ${new Date().getFullYear()}`);
+	await says(ana, CARD, t.handIn.due('').slice(0, -1));
 	await site.picture(ana, 'hand-in/arrived');
 	expect(await axe(ana)).toEqual([]);
 	await ana.close();

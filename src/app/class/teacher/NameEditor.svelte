@@ -38,7 +38,7 @@
 		if (!list || problem) return [];
 		const unused = unusedName(list);
 		const { skipped } = list;
-		return [...(skipped.length > 0 ? [t.skipped(skipped)] : []), ...(unused ? [t.unused(unused)] : [])];
+		return [...(skipped.length > 0 ? [t.skipped(skipped.join(' · '))] : []), ...(unused ? [t.unused(unused)] : [])];
 	});
 	let fileButton: HTMLInputElement;
 
