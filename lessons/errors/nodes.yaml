@@ -337,8 +337,8 @@ cases:
         shows: all reachable
     copy: running
     advice:
-      en: On a manager that stays, drain the node with `docker node update --availability drain NODE`, and wait until its tasks are running on other nodes. Then demote it with `docker node demote NODE`. Once `docker node ls` shows no manager status for it, run `docker swarm leave` on it, without `--force`. If it's the only manager, promote another node before all this.
-      zh-CN: 在要保留的管理节点上，用 `docker node update --availability drain NODE` 排空它，等任务都在别的节点上运行起来，再用 `docker node demote NODE` 降级。等 `docker node ls` 里它的 MANAGER STATUS 变成空的，再到它上面执行 `docker swarm leave`，不要加 `--force`。如果它是唯一的管理节点，要先提升另一个节点。
+      en: If it's the only manager, promote another node first. On a manager that stays, drain the node with `docker node update --availability drain NODE`, and wait until its tasks are running on other nodes. Then demote it with `docker node demote NODE`. Once `docker node ls` shows no manager status for it, run `docker swarm leave` on it, without `--force`.
+      zh-CN: 如果它是唯一的管理节点，先提升另一个节点。在要保留的管理节点上，用 `docker node update --availability drain NODE` 排空它，等任务都在别的节点上运行起来，再用 `docker node demote NODE` 降级。等 `docker node ls` 里它的 MANAGER STATUS 变成空的，再到它上面执行 `docker swarm leave`，不要加 `--force`。
     warning:
       en: Draining briefly stops a service that has all its replicas there. Demoting deletes the node's copy of the swarm's data. With only one or two managers left, you can't afford to lose another. Leaving deletes the node's identity and its tasks' containers, with their anonymous volumes. Named volumes stay on its disk, so a database stops, or starts empty on another node.
       zh-CN: 排空时，副本全在这个节点上的服务会短暂中断。降级会删除它保存的那份集群数据。如果只剩一两个管理节点，就一个都不能再坏了。退出集群会删除节点的身份，以及它上面的任务容器和匿名卷。具名卷还留在本机，所以数据库要么中断，要么在别的节点上从空库启动。

@@ -53,7 +53,7 @@ export const errors = {
 		how: "First copy the manager's `swarm` folder, and keep the copy private, because it has the swarm's keys. Go to the folder that `docker info -f '{{.DockerRootDir}}'` prints, and run `{command}`.",
 		idle: "The swarm node isn't running, so you don't have to stop Docker for that.",
 		running:
-			"The copy is only reliable if Docker is stopped. But that stops the machine's containers, locks a manager with autolock, and can cost the quorum. If you can't afford that, copy it while Docker is running.",
+			"The copy is only reliable if Docker is stopped. But that stops the machine's containers, locks a manager with autolock, and can cost the quorum. If you can't afford that, or don't have the unlock key, copy it while Docker is running.",
 		guide: "Read Docker's guide to backups"
 	},
 	warning: 'Careful:',

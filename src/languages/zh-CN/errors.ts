@@ -50,7 +50,7 @@ export const errors: ErrorTexts = {
 		how: "先把管理节点的 `swarm` 目录复制一份。里面有集群的密钥，副本不要外泄。进入 `docker info -f '{{.DockerRootDir}}'` 显示的目录，执行 `{command}`。",
 		idle: '集群节点没在运行，所以复制时不用停止 Docker。',
 		running:
-			'停止 Docker 后再复制，副本才可靠。但这会停掉本机的容器，开启了自动锁定的管理节点会被锁定，还可能失去法定人数。承受不起的话，就在 Docker 运行时复制。',
+			'停止 Docker 后再复制，副本才可靠。但这会停掉本机的容器，开启了自动锁定的管理节点会被锁定，还可能失去法定人数。承受不起，或者手里没有解锁密钥的话，就在 Docker 运行时复制。',
 		guide: '阅读 Docker 的备份指南（英文）'
 	},
 	warning: '注意：',
