@@ -67,6 +67,10 @@ const FILES: [string, string | Buffer, string[] | string][] = [
 		['Ka Ho Sum', 'No 2 Learner']
 	],
 	['headings on each page', 'Name,ID\nJosé Lima,1\nName,ID\nBen Müller,2', BOTH],
+	['quoted names on one line', '"Lima, José", "Müller, Ben"', ['Lima, José', 'Müller, Ben']],
+	['two Chinese names with a space', '李娜 王小明', CHINESE],
+	['a labelled count', 'Name,ID\nJosé Lima,1\nBen Müller,2\nNumber of students,2', BOTH],
+	['only three headings', 'Group,Name,Email\n', 'empty'],
 	['a workbook', 'PK\x03\x04', 'workbook'],
 	['only headings', 'Name,Email', 'empty'],
 	['too many rows', 'Ana\n'.repeat(2001), 'large']
@@ -80,6 +84,7 @@ it.each(FILES)('reads a roster: %s', async (_, content, expected) => {
 it('says what it leaves out of a roster', () => {
 	const read = (text: string): NameList => parseNameList(text) as NameList;
 	expect(read('姓名,学号\n李娜,1\n合计,1人').skipped).toEqual(['合计 1人']);
+	expect(read('| José Lima |\n| --- |\n| Ben Müller |').skipped).toEqual(['José Lima']);
 	expect(unusedName(read('José Lima, Ben Müller\nCleo Park, Dan Roy'))).toBe('Ben Müller');
 	expect(unusedName(read('José Lima,Group Red\nBen Müller,Group Red'))).toBeUndefined();
 });

@@ -28,7 +28,7 @@ const FAMILY_NAME =
 const NOT_A_STUDENT = /^(points possible|student, test)$/i;
 /** Matches the label of a row that sums up the others. */
 const TOTAL =
-	/^(?:(?:grand |sub)?totale?s?|sum|count|average|summe|(?:ins)?gesamt|anzahl|moyenne|promedio|итого|всего|[合总共小]\s*[计計]|总?人数|平均[分值]?)(?: (?:students|learners|participants)|人数)?(?:[\s:：]*\d.*|[:：]?)$/i;
+	/^(?:(?:total )?(?:number|no\.) of|(?:grand |sub)?totale?s?|sum|count|average|summe|(?:ins)?gesamt|anzahl|moyenne|promedio|итого|всего|[合总共小]\s*[计計]|(?:总|学生|学员|班级)?人数|平均[分值]?)(?: (?:students|learners|participants|teilnehmer)|人数)?(?:[\s:：]*\d.*|[:：]?)$/i;
 /** Matches what no name looks like: a number or a count, a label with a colon, or a Markdown heading. */
 const NO_NAME =
 	/^(?:\P{L}+$|[(（]?共?\s*\d{1,4}\s*(?:[人名位]|\p{Ll}+(?![\p{L}\d@._])).*|#+ |[^:：]+[:：]|(?:page|第) ?\d)/u;
@@ -56,6 +56,8 @@ export function parseNameList(text: string): NameList | ListProblem {
 	if (text.length > LIMITS.bytes) return 'large';
 	const { rows: all, hasHeadings } = rosterRows(text);
 	if (all.length > 2 * LIMITS.rows) return 'large';
+	// A single line of headings looks like a list of names.
+	if (!/[\r\n]/.test(text.trim()) && namedColumns(all.flat()).length > 0) return 'empty';
 	// Find the header row, which may follow a title, and be repeated on each page. No other row may have its heading,
 	// because "Student" can also be a role on every row.
 	const isHeading = (row: string[], column: number): boolean =>
@@ -73,6 +75,8 @@ export function parseNameList(text: string): NameList | ListProblem {
 	const isRare = 2 * names.filter((name) => NO_NAME.test(name)).length <= names.length;
 	const remarks = new Set(body.filter((row, i) => isTotal(row) || (isRare && NO_NAME.test(names[i]!))));
 	const rows = body.filter((row) => !remarks.has(row));
+	// A Markdown table must have headings, so people put the first learner there.
+	if (named < 0 && WHOLE_NAME.test(nameIn(headings, columns))) remarks.add(headings);
 	const list = { headings, rows, columns, skipped: [...remarks].map((row) => row.filter(Boolean).join(' ')) };
 	return namesIn(list).length > 0 ? list : 'empty';
 }

@@ -54,8 +54,12 @@ function recipientsIn(lines: readonly string[]): string[] | undefined {
 
 /** Reads names that follow each other within lines, as in "Ana Lima, Ben Okafor". Returns undefined for a table. */
 function runningList(lines: readonly string[]): string[] | undefined {
+	const [only = ''] = lines.length === 1 ? lines : [];
+	if (/^\s*"[^"\d@]+"(?:\s*[,;]\s*"[^"\d@]+")+\s*$/.test(only)) return only.split('"').filter((_, i) => i % 2 === 1);
 	if (lines.some((line) => line.includes('"'))) return undefined;
-	const sign = lines.length === 1 && /[;；]/.test(lines[0]!) ? /[;；]/ : LIST_SIGN;
+	// Two Chinese words can also be one name, but then they wouldn't be a whole roster.
+	if (/^\p{sc=Han}{2,}\s+\p{sc=Han}{2,}$/u.test(only.trim())) return only.trim().split(/\s+/);
+	const sign = /[;；]/.test(only) ? /[;；]/ : LIST_SIGN;
 	const rows = lines.map((line) =>
 		line
 			.replace(/^[^,;，；、:：]*[:：](?=.*[,;，；、])/, '')
@@ -68,7 +72,7 @@ function runningList(lines: readonly string[]): string[] | undefined {
 	const names = rows.flat().filter(Boolean);
 	if (rows.length === 1) {
 		// "Lima, Ana" is one name, and "Ana Lima, 17, a@example.org" is one row.
-		const isOneName = names.length === 2 && !WHOLE_NAME.test(names[0]!) && !/[;；、]| and /.test(lines[0]!);
+		const isOneName = names.length === 2 && !WHOLE_NAME.test(names[0]!) && !/[;；、]| and /.test(only);
 		const hasData = names.some((name) => name.includes('@') || !/\p{L}/u.test(name));
 		return isOneName || hasData || names.length < 2 ? undefined : names;
 	}
