@@ -1,6 +1,7 @@
 import { mount } from 'svelte';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import App from './page/frame/App.svelte';
+import { guardTaps } from './ui/dom/guard-taps.ts';
 import { keepFocus } from './ui/dom/keep-focus.ts';
 import { scheduleCaching } from './page/offline/schedule-caching.ts';
 import { reportLoadFailures } from './page/offline/load-failures.ts';
@@ -19,6 +20,7 @@ const isEmbedded = document.documentElement.hasAttribute('data-embed');
 const scormConfig = document.documentElement.dataset['scorm'];
 
 ignoreCancelled();
+guardTaps();
 
 // Start loading the font and the terminal before the page is mounted. Each slow startup step runs in its own task, so
 // that keystrokes can be handled in between.

@@ -8,8 +8,9 @@ import { demo } from '../../../src/languages/en/demo.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
 import { web } from '../../../src/languages/en/web.ts';
+import { byTier } from '../../tiers.ts';
 import { axe, prompted, shows, startSandbox, useSite } from '../support/site.ts';
-import { PHONE } from '../support/touch.ts';
+import { centre, PHONE, slowTap, TABLET } from '../support/touch.ts';
 import { pauseClock, waitForMachines } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
@@ -75,6 +76,39 @@ it('on a phone, takes a prediction in the rows, and shows a command before a sec
 	expect(await page.locator('#lesson .kept').textContent()).toContain('each of them counts as right');
 	expect(await axe(page)).toEqual([]);
 });
+
+it("a touch doesn't press the control that it has revealed", async () => {
+	const page = await site.open('#/sandbox', TABLET);
+	await startSandbox(page, 1, 2);
+	for (const key of ['power wrk2', 'gap 0']) {
+		await page
+			.locator('header')
+			.first()
+			.tap({ position: { x: 1, y: 1 } });
+		const { x, y } = await centre(control(page, key));
+		await slowTap(page, key === 'gap 0' ? { x: x - 8, y: y - 9 } : { x: x + 9, y });
+		await page.locator(`[data-control="${key}"].shown`).waitFor();
+	}
+	// Inputs run in order, so a fault would have happened by the end of this command.
+	await run(page, 'true');
+	expect(await page.locator('[data-control].repair').count()).toBe(0);
+});
+
+it("the start page's rows stay in place when the swarm goes live, and when its tasks move", async () => {
+	const page = await site.open('', { ...PHONE, viewport: { width: 390, height: 664 } });
+	await page.locator('.demo[data-shot]').waitFor();
+	const sheets = page.locator('.demo .node[data-machine] .sheet:visible');
+	const tops = () => sheets.evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)));
+	await page.locator('.demo .still').first().waitFor({ state: 'detached' });
+	await expect.poll(tops).toHaveLength(4);
+	const before = await tops();
+	await slowTap(page, await centre(sheets.last()));
+	await page.getByRole('button', { name: /^Turn \w+ back on/ }).waitFor();
+	expect(await tops()).toEqual(before);
+	// The swarm takes about 15 seconds to replace the tasks.
+	await page.getByText(byTier(/is off/, /Eight copies are running/)).waitFor({ timeout: 60_000 });
+	expect(await tops()).toEqual(before);
+}, 90_000);
 
 it('in a challenge, draws the goal and offers no Docker command', { tags: 'full' }, async () => {
 	const page = await site.open('#/lesson/first-swarm/back');

@@ -24,6 +24,15 @@ export async function dragFinger(page: Page, first: Point, ...others: Point[]): 
 	await devtools.detach();
 }
 
+/** Taps as a finger does, which stays down for long enough that the page can redraw under it. */
+export async function slowTap(page: Page, point: Point): Promise<void> {
+	const devtools = await page.context().newCDPSession(page);
+	await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
+	await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+	await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+	await devtools.detach();
+}
+
 export async function centre(mark: Locator): Promise<Point> {
 	const box = (await mark.boundingBox())!;
 	return { x: box.x + box.width / 2, y: box.y + box.height / 2 };

@@ -41,14 +41,14 @@ export function machineActions(cluster: ClusterView, machine: string, task = '')
 	if (condition !== 'off' && cluster.machines.get(machine)?.daemon !== 'none') {
 		actions.push(
 			condition === 'down'
-				? { key: 'S', textKey: 'start', fault: `start ${machine}`, icon: 'power', isRepair: true }
-				: { key: 'S', textKey: 'stop', fault: `stop ${machine}`, icon: 'power', isRepair: false }
+				? { key: 'S', textKey: 'start', fault: `start ${machine}`, icon: 'play', isRepair: true }
+				: { key: 'S', textKey: 'stop', fault: `stop ${machine}`, icon: 'stop', isRepair: false }
 		);
 	}
 	actions.push(
 		condition === 'off'
-			? { key: 'P', textKey: 'powerOn', fault: `power on ${machine}`, icon: 'bolt', isRepair: true }
-			: { key: 'P', textKey: 'powerOff', fault: `power off ${machine}`, icon: 'bolt', isRepair: false }
+			? { key: 'P', textKey: 'powerOn', fault: `power on ${machine}`, icon: 'power', isRepair: true }
+			: { key: 'P', textKey: 'powerOff', fault: `power off ${machine}`, icon: 'power', isRepair: false }
 	);
 	if (condition !== 'off') {
 		actions.push(

@@ -37,6 +37,8 @@ export interface Play {
 	make(move: Move): void;
 	/** True if every power switch is visible at rest. */
 	readonly showsSwitches?: boolean;
+	/** True if the rows fill the height on a phone too, so that they don't move when their tasks need more room. */
+	readonly fillsHeight?: boolean;
 	/** The number of visitors that a port gets in a second. */
 	visitorsAt?(port: number): number;
 	/** Set throughout a step that has anything for the margin, so that the rows keep their width. */

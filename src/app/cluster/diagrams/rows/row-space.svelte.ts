@@ -46,7 +46,7 @@ export class RowSpace {
 			width: width / zoom,
 			height: height / zoom,
 			zoom,
-			fills: isStage,
+			fills: isStage || this.play?.fillsHeight === true,
 			aside: this.hasMargin ? marginWidth(width / zoom) : 0
 		};
 	});

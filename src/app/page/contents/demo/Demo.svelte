@@ -29,8 +29,12 @@
 	let isInView = $state(false);
 	let visibility = $state<DocumentVisibilityState>();
 	let isSeen = $derived(isInView && visibility === 'visible');
-	/** Set once the visitor has touched the picture, with the machine that was hit. */
-	let touched = $state.raw<{ machine: string | undefined; byKey: boolean }>();
+	/** Set once the visitor has touched the picture, with the machine that was hit, and the place of the rows. */
+	let touched = $state.raw<{
+		machine: string | undefined;
+		byKey: boolean;
+		rows: { top: number; height: number } | undefined;
+	}>();
 	let isLive = $state(false);
 	let picture: HTMLElement;
 	let still = $state.raw<TourStill>();
@@ -75,7 +79,12 @@
 			const { left, right, top, bottom } = row.getBoundingClientRect();
 			return clientX > left && clientX < right && clientY > top && clientY < bottom;
 		});
-		touched = { machine: detail > 0 ? hit?.dataset['machine'] : undefined, byKey: detail === 0 };
+		// Only one of the still's forms is displayed.
+		const drawing = [...picture.querySelectorAll('.rows > svg')]
+			.map((one) => one.getBoundingClientRect())
+			.find(({ height }) => height > 0);
+		const rows = drawing && { top: drawing.top - picture.getBoundingClientRect().top, height: drawing.height };
+		touched = { machine: detail > 0 ? hit?.dataset['machine'] : undefined, byKey: detail === 0, rows };
 	}
 
 	async function goLive(): Promise<void> {
@@ -113,7 +122,7 @@
 >
 	<div class="picture" class:live={isLive} aria-busy={touched && !isLive} bind:this={picture}>
 		{#if touched && TOY.current}
-			<TOY.current.default first={touched.machine} {isSeen} onready={() => void goLive()} />
+			<TOY.current.default first={touched.machine} rows={touched.rows} {isSeen} onready={() => void goLive()} />
 		{/if}
 		{#if isLive}<!-- The live swarm has the picture to itself. -->
 		{:else if player}

@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { onMount, untrack } from 'svelte';
 	import { providePlay } from '../../../cluster/diagrams/play/play.ts';
+	import { VISITORS_HEIGHT } from '../../../cluster/diagrams/rows/visitors.ts';
 	import type { Scene } from '../../../cluster/film/film.ts';
 	import { loadFilm } from '../../../cluster/film/load-film.ts';
 	import Screen from '../../../cluster/film/Screen.svelte';
@@ -13,12 +14,14 @@
 	interface Props {
 		/** The machine that the visitor has touched, if any. */
 		first: string | undefined;
+		/** Where the tour had its rows, in px from the top of the picture. They stay there, because a finger may be on its way. */
+		rows: { top: number; height: number } | undefined;
 		isSeen: boolean;
 		/** Called once the swarm is running, and can replace the tour. */
 		onready: () => void;
 	}
 
-	let { first, isSeen, onready }: Props = $props();
+	let { first, rows, isSeen, onready }: Props = $props();
 	const app = useApp();
 	const { settings } = app;
 	const session = app.newSession();
@@ -52,7 +55,8 @@
 	providePlay({
 		offers: (kind) => kind === 'power',
 		make: (move) => move.kind === 'power' && toggle(move.machine),
-		showsSwitches: true
+		showsSwitches: true,
+		fillsHeight: true
 	});
 
 	onMount(() => {
@@ -77,7 +81,12 @@
 </script>
 
 {#if isReady}
-	<div class="toy">
+	<div
+		class="toy"
+		class:pinned={rows && !settings.asText}
+		style:--rows-top={rows && `${rows.top}px`}
+		style:--rows-height={rows && `${rows.height + VISITORS_HEIGHT}px`}
+	>
 		<Screen {scene} language={language!} rate={1} asText={settings.asText} rows={0} isAnnounced onmachine={toggle} />
 		{#if settings.asText}
 			<div class="switches" role="group" aria-label={t.toy.switches}>
@@ -96,6 +105,15 @@
 		display: flex;
 		flex-direction: column;
 		height: 100%;
+	}
+
+	.pinned :global(.stage > .outer) {
+		inset: var(--rows-top) 0 auto;
+		height: var(--rows-height);
+	}
+
+	.pinned :global(.outer > .place) {
+		align-content: start;
 	}
 
 	/* There are no menus here. */
