@@ -34,7 +34,8 @@ const CORE = {
 	],
 	view: [],
 	locale: [],
-	lesson: ['locale', 'sim', 'formats', 'shell', 'linux', 'world', 'api', 'view', 'era', 'docker'],
+	redaction: ['sim', 'formats', 'images', 'programs', 'view'],
+	lesson: ['redaction', 'locale', 'sim', 'formats', 'shell', 'linux', 'world', 'api', 'view', 'era', 'docker'],
 	grading: ['sim', 'formats', 'world', 'lesson'],
 	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'lesson']
 };

@@ -1,10 +1,11 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { EXPORT_FORMATS, exportSession, type ExportFormat } from '../core/lesson/export/export-session.ts';
-import { hasPassword } from '../core/lesson/export/folder/credentials.ts';
+import { EXPORT_FORMATS, exportLog, hasPasswords, type ExportFormat } from '../core/lesson/export/export-session.ts';
+import { sessionLog } from '../core/lesson/export/session-log.ts';
 import { titlesOf, type Titles } from '../core/lesson/export/titles.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { hasPassword } from '../core/redaction/setup/has-password.ts';
 import { BRANCHED_VERSION, type Recording } from '../core/world/recording.ts';
 import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
@@ -42,8 +43,9 @@ export function exportLesson(argv: readonly string[]): number {
 		throw new InputError(
 			"a script for real machines isn't possible: standalone Swarm needs programs that nobody offers any more"
 		);
-	const text = exportSession(recording, (beginning) => new World(beginning), format, titles);
-	const mode = (format === 'sh' ? 0o755 : 0o644) & (hasPassword('', text) ? 0o700 : 0o777);
+	const log = sessionLog(recording, (beginning) => new World(beginning));
+	const text = exportLog(log, format, titles);
+	const mode = (format === 'sh' ? 0o755 : 0o644) & (hasPasswords(log) || hasPassword('', text) ? 0o700 : 0o777);
 	if (out === '') process.stdout.write(text);
 	else writeFileSync(out, text, { mode });
 	return 0;

@@ -1,4 +1,4 @@
-import type { KeepList } from '../common/redaction/redactor.ts';
+import type { KeepList } from '../core/redaction/redactor.ts';
 import { closeSync, constants, fchmodSync, fstatSync, ftruncateSync, openSync, writeFileSync } from 'node:fs';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';

@@ -1,4 +1,4 @@
-import { KeepList } from '../common/redaction/redactor.ts';
+import { KeepList } from '../core/redaction/redactor.ts';
 import type { OptionRow, Options } from './arguments.ts';
 
 export const KEEP_OPTIONS: readonly OptionRow[] = [

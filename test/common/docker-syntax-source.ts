@@ -6,7 +6,7 @@ const NUMBER_TYPES: readonly FlagType[] = ['bytes', 'decimal', 'duration', 'floa
 const flagText = ({ name, short = '', type }: Flag): string =>
 	`${name},${short},${type === 'bool' ? type : NUMBER_TYPES.includes(type) ? 'number' : 'text'}`;
 
-/** Returns the text of src/common/redaction/docker-syntax.json, with one line for each command. */
+/** Returns the text of src/core/redaction/docker-syntax.json, with one line for each command. */
 export function dockerSyntaxSource(): string {
 	const groups = JSON.stringify(COMMAND_TREE.groups.map(({ path }) => path));
 	const commands = COMMAND_TREE.commands.map(({ path, also = [], aliases = [], interspersed = true, flags }) =>

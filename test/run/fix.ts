@@ -30,7 +30,7 @@ const { leftOutPage, routesPage } = await import('../harness/left-out.ts');
 const { fieldsPages } = await import('../lessons/fields-page.ts');
 const { dockerSyntaxSource } = await import('../common/docker-syntax-source.ts');
 
-update('src/common/redaction/docker-syntax.json', dockerSyntaxSource());
+update('src/core/redaction/docker-syntax.json', dockerSyntaxSource());
 for (const [path, text] of Object.entries(fieldsPages())) update(path, text);
 update('docs/reference/left-out.md', leftOutPage().text);
 if (HAS_DESCRIPTION) update('docs/reference/api-routes.md', routesPage(readDescription(descriptionFile('1.50'))).text);

@@ -1,6 +1,6 @@
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow } from '../arguments.ts';
-import type { KeepList } from '../../common/redaction/redactor.ts';
+import type { KeepList } from '../../core/redaction/redactor.ts';
 import { KEEP_OPTIONS, keepListOf } from '../keep-options.ts';
 import { connect, type ConnectOptions } from '../real/connect.ts';
 import { contextEndpoint, currentContext, hostEndpoint, type Endpoint } from '../real/endpoint.ts';

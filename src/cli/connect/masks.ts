@@ -3,10 +3,10 @@ import { isSameCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { redactLine } from '../../common/redaction/commands.ts';
-import { redactMessage } from '../../common/redaction/messages.ts';
-import { namesIn } from '../../common/redaction/names.ts';
-import { Redactor, type KeepList } from '../../common/redaction/redactor.ts';
+import { redactLine } from '../../core/redaction/commands.ts';
+import { redactMessage } from '../../core/redaction/messages.ts';
+import { namesIn } from '../../core/redaction/names.ts';
+import { Redactor, type KeepList } from '../../core/redaction/redactor.ts';
 
 const HIDDEN = '•••';
 /**

@@ -3,7 +3,7 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { LessonRunner } from '../../core/lesson/run/runner.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { InputError } from '../../site/input-error.ts';
-import { KeepList } from '../../common/redaction/redactor.ts';
+import { KeepList } from '../../core/redaction/redactor.ts';
 import type { RealSwarm } from '../real/connect.ts';
 import { causeFault, type FaultInjector } from '../real/faults.ts';
 import { Masks } from './masks.ts';

@@ -1,5 +1,5 @@
 import { parseProxyConfig } from '../../core/images/haproxy/config.ts';
-import type { Redactor } from '../../common/redaction/redactor.ts';
+import type { Redactor } from '../../core/redaction/redactor.ts';
 
 /**
  * Reduces a HAProxy config to its ports and the servers inside the swarm. We can't mask the whole file, because HAProxy

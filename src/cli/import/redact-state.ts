@@ -3,9 +3,9 @@ import type { Config } from '../../core/api/wire/config.ts';
 import type { Labels } from '../../core/api/wire/meta.ts';
 import type { Node } from '../../core/api/wire/node.ts';
 import type { ContainerSpec, HealthConfig, Mount, Service } from '../../core/api/wire/service.ts';
-import { redactLine, redactArgv } from '../../common/redaction/commands.ts';
-import { ACCOUNT, PATHS, PLACEHOLDER } from '../../common/redaction/harmless.ts';
-import { Redactor, type KeepList } from '../../common/redaction/redactor.ts';
+import { redactLine, redactArgv } from '../../core/redaction/commands.ts';
+import { ACCOUNT, PATHS, PLACEHOLDER } from '../../core/redaction/harmless.ts';
+import { Redactor, type KeepList } from '../../core/redaction/redactor.ts';
 import { routesOf } from './proxy-routes.ts';
 import type { SwarmState } from './read-swarm.ts';
 

@@ -14,6 +14,7 @@ export const folder: ProjectFolderTexts = {
 		toEdit,
 		openSteps,
 		unused,
+		unchecked,
 		privateFiles
 	}) => `# ${title}
 
@@ -54,8 +55,9 @@ Swarmlab has added checks such as \`|| exit\` to your commands, so that a loop o
 
 ## Passwords and keys
 
-Your commands create new keys and random passwords, and \`settings.sh\` asks for the others. Swarmlab recognizes a password by how it's used, so check your files before you publish them. Keep \`settings.sh\` and \`work/\` private. Your practice data isn't included.
+Your commands create new keys and random passwords, and \`settings.sh\` asks for the others. It also asks for every setting and argument that Swarmlab doesn't know to be harmless, unless you chose to show it. Check your files before you publish them, including their comments. Keep \`settings.sh\` and \`work/\` private. Your practice data isn't included.
 
+${unchecked.length > 0 ? `These are unchecked, because Swarmlab can't parse them. They may still have passwords:\n\n${list(unchecked)}` : ''}
 ${privateFiles.length > 0 ? `These files have passwords or keys, so only their owner can read them (mode 600, or 700 for scripts):\n\n${list(privateFiles)}\nSwarm's secrets and configs aren't affected. But a container that runs as another user can't read such a file through a bind mount, or after \`COPY\`. Pass the file as a secret, or give it to that user with \`chown UID FILE\` or \`COPY --chown=UID\`.\n` : ''}`,
 	settings: {
 		head: 'Fill in every value, and keep this file private.',
@@ -68,7 +70,9 @@ ${privateFiles.length > 0 ? `These files have passwords or keys, so only their o
 		domain: 'Your domain.',
 		email: "Your email address, for Let's Encrypt.",
 		mtu: 'The largest packet between your servers: 1500 if "ping -M do -s 1472 ADDRESS" works.',
-		password: (place) => `A new password or key (openssl rand -hex 16). It's used in ${place}`,
+		password: (place, label) =>
+			`If this is a password or a key, choose a new one (openssl rand -hex 16). It's used ${label && `after "${label}" `}in ${place}`,
+		verbatim: "Put this value in single quotes. It's inserted as it is, so special characters have to suit its place. ",
 		hash: (place) => `What "htpasswd -nB USER" prints after the colon, in single quotes. It's used in ${place}`,
 		inPractice: (value) => `In Swarmlab: ${value}`
 	}

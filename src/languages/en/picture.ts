@@ -1,6 +1,6 @@
 import { count } from './cluster/phrases.ts';
 
-/** Texts for the dialog that saves a story, a figure or a diagram as a picture. */
+/** Texts for the dialog that saves a story, a figure or a diagram as a picture, and for the one that saves a project. */
 export const picture = {
 	title: 'Save as a picture',
 	format: 'Format',
@@ -34,6 +34,18 @@ export const picture = {
 		none: 'Swarmlab found nothing to hide. Check the picture before you publish it.',
 		show: 'Show',
 		after: (label: string): string => `(after ${label})`
+	},
+	folder: {
+		title: 'Save a folder for real servers',
+		packing: 'Collecting your files…',
+		failed: "The folder couldn't be created. You can download your files one by one in the Files tab.",
+		hidden: {
+			some: "Every value that Swarmlab doesn't know to be harmless becomes a placeholder, which you fill in before you deploy. Show the ones that aren't secret, and they stay as they are.",
+			none: 'Swarmlab found nothing to hide. Check the folder before you publish it.'
+		},
+		unchecked: 'Unchecked files',
+		uncheckedHelp:
+			"Swarmlab can't parse these, so they may still have passwords. Check them before you publish the folder."
 	},
 	link: { session: 'Link the picture to this cluster', figure: 'Link the picture to the live figure' },
 	linkHasInput: "The link contains everything that was typed, including passwords. They aren't hidden there.",

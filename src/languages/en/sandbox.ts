@@ -20,7 +20,7 @@ export const sandbox = {
 		lead: 'Start your own swarm and try whatever you like.',
 		settings: 'Change the machines',
 		withStack: 'Or start with an application',
-		ownStays: 'It stays in your browser.',
+		ownStays: 'It stays in your browser, unless you share the session.',
 		kind: 'Swarm',
 		kinds: { mode: 'Swarm mode', rc1: 'Classic 2014', '1.2.5': 'Classic 2016' },
 		clientOnly: 'no Docker',

@@ -3,10 +3,11 @@ export const share = {
 	saveAs: {
 		saveAs: 'Save as…',
 		sh: 'Script for real machines (.sh)',
-		folder: 'Folder for real servers (.zip)',
+		folder: 'Folder for real servers (.zip)…',
 		help: {
 			sh: 'It repeats all your commands, including passwords. At the end, every machine leaves the swarm.',
-			folder: 'It has your files so far and a setup script, without the practice passwords.'
+			folder: 'It has your files so far and a setup script, with placeholders for the values that may be passwords.',
+			transcripts: 'Both show what you typed and what was printed, including any passwords.'
 		},
 		md: 'Transcript (.md)',
 		cast: 'Terminal recording for asciinema (.cast)',
@@ -20,12 +21,14 @@ export const share = {
 		copy: 'Copy embed code',
 		step: 'Embed only this step',
 		help: 'Paste it into a blog post or any other web page.',
+		hasValues: 'The code has your commands and files, including any passwords.',
 		example: 'See a blog post with Run buttons',
 		copied: 'Embed code copied.',
 		notCopied: "Your browser didn't copy it. Copy it from this field:"
 	},
 	note: 'Note (optional)',
 	copy: 'Copy link',
+	linkHasValues: 'The link has your commands and files, including any passwords.',
 	about: (size: string, clock: string): string => `${size}, opens at ${clock}`,
 	copied: (size: string, clock: string): string => `Link copied (${size}). It opens at ${clock}.`,
 	notCopied: "Your browser doesn't let this page copy anything. Copy the link yourself:",

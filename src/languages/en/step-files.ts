@@ -13,6 +13,7 @@ export const stepFiles = {
 	checklist: {
 		print: 'Print the checklist',
 		download: 'Download my files',
+		hasValues: 'The download has your files as they are, including any passwords.',
 		folder: 'Download my folder',
 		packing: 'Collecting your files…',
 		failed: "Your files couldn't be collected. You can download them one by one in the Files tab."

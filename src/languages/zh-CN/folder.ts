@@ -14,6 +14,7 @@ export const folder: ProjectFolderTexts = {
 		toEdit,
 		openSteps,
 		unused,
+		unchecked,
 		privateFiles
 	}) => `# ${title}
 
@@ -54,8 +55,9 @@ ${unused.secrets.length > 0 ? `下面这些机密和配置没有地方用到，�
 
 ## 密码和密钥
 
-密钥和随机密码由你的命令重新生成，其余的在 \`settings.sh\` 里填写。Swarmlab 根据用法来识别密码，所以公开文件之前要自己再检查一遍。\`settings.sh\` 和 \`work/\` 不要外传。练习时产生的数据没有导出。
+密钥和随机密码由你的命令重新生成，其余的在 \`settings.sh\` 里填写。凡是不能确定可以公开的设置和参数，只要你没有选择显示，也都要在那里填写。公开文件之前，请连同注释再检查一遍。\`settings.sh\` 和 \`work/\` 不要外传。练习时产生的数据没有导出。
 
+${unchecked.length > 0 ? `Swarmlab 无法解析下面这些内容，所以没有检查，里面可能还有密码：\n\n${list(unchecked)}` : ''}
 ${privateFiles.length > 0 ? `下面这些文件含有密码或密钥，只有所有者能读取（权限 600，脚本为 700）：\n\n${list(privateFiles)}\nSwarm 的机密（secret）和配置（config）不受影响。但如果容器以其他用户的身份运行，就读不了绑定挂载或 \`COPY\` 进去的这类文件。可以改用机密传入，或者用 \`chown UID 文件\`、\`COPY --chown=UID\` 把文件交给那个用户。\n` : ''}`,
 	settings: {
 		head: '每一项都要填写。这个文件不要外传。',
@@ -68,7 +70,9 @@ ${privateFiles.length > 0 ? `下面这些文件含有密码或密钥，只有所
 		domain: '你的域名。',
 		email: "你的邮箱，用于 Let's Encrypt。",
 		mtu: '服务器之间能通过的最大数据包。如果 ping -M do -s 1472 能通，就填 1500。',
-		password: (place) => `新的密码或密钥（openssl rand -hex 16），用于 ${place}`,
+		password: (place, label) =>
+			`如果这是密码或密钥，请换一个新的（openssl rand -hex 16）。${label && `它在“${label}”之后，`}用于 ${place}`,
+		verbatim: '这个值要加单引号。它会原样填入，所以特殊字符要符合所在位置的语法。',
 		hash: (place) => `htpasswd -nB USER 的输出中冒号后面的部分，要加单引号，用于 ${place}`,
 		inPractice: (value) => `Swarmlab 里的值：${value}`
 	}

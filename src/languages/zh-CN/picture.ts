@@ -33,6 +33,17 @@ export const picture: PictureTexts = {
 		show: '显示',
 		after: (label) => `（在 ${label} 之后）`
 	},
+	folder: {
+		title: '保存用于真实服务器的文件夹',
+		packing: '正在收集你的文件…',
+		failed: '没能生成文件夹。可以在“文件”标签页里逐个下载你的文件。',
+		hidden: {
+			some: '凡是不能确定可以公开的值，Swarmlab 都会换成占位符，部署前需要你填写。不用保密的值可以选择显示，它们会原样保留。',
+			none: 'Swarmlab 没有发现需要打码的内容。公开文件夹之前请再检查一遍。'
+		},
+		unchecked: '未检查的文件',
+		uncheckedHelp: 'Swarmlab 无法解析这些内容，里面可能还有密码。公开文件夹之前请自己检查一遍。'
+	},
 	link: { session: '点击图片时打开这个集群', figure: '点击图片时打开可交互的原图' },
 	linkHasInput: '链接里有输入过的全部内容，其中的密码不会打码。',
 	noLink: {

@@ -19,7 +19,7 @@ export const sandbox: SandboxTexts = {
 		lead: '启动一个属于你自己的集群，想试什么都可以。',
 		settings: '调整机器配置',
 		withStack: '或者从一个应用开始',
-		ownStays: '文件只会留在你的浏览器里。',
+		ownStays: '只要不分享会话，文件就只留在你的浏览器里。',
 		kind: 'Swarm',
 		kinds: { mode: 'Swarm 模式', rc1: '经典版 2014', '1.2.5': '经典版 2016' },
 		clientOnly: '没有 Docker',

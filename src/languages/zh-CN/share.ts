@@ -4,10 +4,11 @@ export const share: ShareTexts = {
 	saveAs: {
 		saveAs: '另存为…',
 		sh: '在真实机器上执行的脚本（.sh）',
-		folder: '用于真实服务器的文件夹（.zip）',
+		folder: '用于真实服务器的文件夹（.zip）…',
 		help: {
 			sh: '脚本会重做你的所有命令，其中的密码也原样保留。最后，所有机器都会退出集群。',
-			folder: '包含你目前的文件和一个安装脚本，不含练习用的密码。'
+			folder: '包含你目前的文件和一个安装脚本，可能是密码的值会换成占位符。',
+			transcripts: '这两种文件都有你的输入和命令的输出，包括其中的密码。'
 		},
 		md: '命令和输出（.md）',
 		cast: 'asciinema 终端录像（.cast）',
@@ -21,12 +22,14 @@ export const share: ShareTexts = {
 		copy: '复制嵌入代码',
 		step: '只嵌入这一步',
 		help: '粘贴到博客文章或其他网页里即可。',
+		hasValues: '代码里有你的命令和文件，包括其中的密码。',
 		example: '查看能执行命令的博客示例',
 		copied: '嵌入代码已复制。',
 		notCopied: '浏览器没有完成复制，可以从这里手动复制：'
 	},
 	note: '留言（可选）',
 	copy: '复制链接',
+	linkHasValues: '链接里有你的命令和文件，包括其中的密码。',
 	about: (size, clock) => `${size}，打开后位于 ${clock}`,
 	copied: (size, clock) => `链接已复制（${size}），打开后位于 ${clock}。`,
 	notCopied: '浏览器不允许本页面复制内容，可以手动复制这个链接：',

@@ -13,6 +13,7 @@ export const stepFiles: StepFileTexts = {
 	checklist: {
 		print: '打印检查清单',
 		download: '下载我的文件',
+		hasValues: '下载的文件保持原样，其中的密码也会保留。',
 		folder: '下载我的项目文件夹',
 		packing: '正在收集你的文件…',
 		failed: '没能收集你的文件。可以在“文件”标签页里逐个下载。'

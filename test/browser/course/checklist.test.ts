@@ -3,6 +3,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { stepFiles as en } from '../../../src/languages/en/step-files.ts';
 import { stepFiles as zhCN } from '../../../src/languages/zh-CN/step-files.ts';
+import { picture } from '../../../src/languages/zh-CN/picture.ts';
 import { axe, useSite } from '../support/site.ts';
 import { byTier } from '../../tiers.ts';
 
@@ -40,7 +41,14 @@ it.each(LOOKS.slice(0, byTier(1, 2)))(
 it("a project's download is one folder, with a README in the learner's language", async () => {
 	const page = await site.open('#/lesson/live-project/checklist', { locale: 'zh-CN' });
 	const button = page.getByRole('button', { name: zhCN.checklist.folder });
-	const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
+	await button.click();
+	const dialog = page.getByRole('dialog', { name: picture.folder.title });
+	await dialog.getByText('files/laptop/web/site.conf').waitFor();
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'checklist/folder');
+	const save = dialog.getByRole('button', { name: picture.save('ZIP') });
+	const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+	await page.keyboard.press('Escape');
 	const files = unzipSync(await buffer(await download.createReadStream()));
 	expect(download.suggestedFilename()).toBe('live-project.zip');
 	expect(strFromU8(files['live-project/README.md']!)).toMatch(/需要修改的地方[^]*影院/);

@@ -8,6 +8,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import type { DiagramName } from '../../../src/core/lesson/lesson-types.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
+import { picture } from '../../../src/languages/en/picture.ts';
 import { share } from '../../../src/languages/en/share.ts';
 import { downloadPicture } from '../support/picture-dialog.ts';
 import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
@@ -93,14 +94,18 @@ describe('"Save as"', () => {
 	it("saves a project's folder at any time, and says that it isn't finished", async () => {
 		const page = await site.open('#/lesson/ship-project/run');
 		await prompted(page, 'mgr1');
+		await page.evaluate(() => window.swarmlab.run("printf 'GREETING=Hello\\nPW=#Winter2026\\n' > .env"));
 		await page.getByRole('button', { name: en.top.share }).click();
 		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
+		expect(await page.getByRole('button', { name: share.saveAs.sh }).count()).toBe(0);
+		await page.getByRole('button', { name: share.saveAs.folder }).press('Enter');
+		await page.getByRole('checkbox', { name: /Hello/ }).check();
 		const [download] = await Promise.all([
 			page.waitForEvent('download'),
-			page.getByRole('button', { name: share.saveAs.folder }).press('Enter')
+			page.getByRole('button', { name: picture.save('ZIP') }).press('Enter')
 		]);
-		expect(await page.getByRole('button', { name: share.saveAs.sh }).count()).toBe(0);
 		const zip = await buffer(await download.createReadStream());
+		expect(strFromU8(unzipSync(zip)['ship-project/files/mgr1/.env']!)).toBe('GREETING=Hello\nPW=__PASSWORD_1__\n');
 		expect(strFromU8(unzipSync(zip)['ship-project/README.md']!)).toMatch(/isn't finished[^]*- Get it running\n/);
 		// In a zip's central directory, a file's mode comes six bytes before its name.
 		expect(zip.readUInt16LE(zip.lastIndexOf('ship-project/settings.sh') - 6).toString(8)).toBe('100600');

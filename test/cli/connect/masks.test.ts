@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { decodeMessage, type FromServer } from '../../../src/common/connect-protocol.ts';
 import { Masks } from '../../../src/cli/connect/masks.ts';
-import { redactArgv } from '../../../src/common/redaction/commands.ts';
-import { KeepList, Redactor } from '../../../src/common/redaction/redactor.ts';
+import { redactArgv } from '../../../src/core/redaction/commands.ts';
+import { KeepList, Redactor } from '../../../src/core/redaction/redactor.ts';
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import { formedShape } from '../../../src/cli/script.ts';
 import { isSameCommand } from '../../../src/core/lesson/script/placeholders.ts';

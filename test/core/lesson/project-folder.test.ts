@@ -1,33 +1,130 @@
 import { expect, it } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { projectFolder } from '../../../src/core/lesson/export/folder/project-folder.ts';
+import {
+	projectFolder,
+	type ProjectFacts,
+	type ProjectFolder
+} from '../../../src/core/lesson/export/folder/project-folder.ts';
 import { folder as words } from '../../../src/languages/en/folder.ts';
 import { COURSE, courseLesson } from '../../lessons/course.ts';
-import { run } from '../../lessons/projects/run-folder.ts';
+import { NEW_PASSWORD, run, runFolder } from '../../lessons/projects/run-folder.ts';
 
 const lesson = courseLesson(COURSE.files.find(({ id, language }) => id === 'ship-project' && language === 'en')!);
 
-/** Exports a session on mgr1 as a project folder. Returns the contents of its files by path. */
-function exported(
-	files: Record<string, string>,
-	lines: string[] = [],
-	openSteps: string[] = []
-): Record<string, string> {
+/** Exports a session on mgr1 as a project folder. */
+function folderWith(files: Record<string, string>, lines: string[], facts: Partial<ProjectFacts> = {}): ProjectFolder {
 	const play = new LessonPlay(lesson);
 	for (const [path, text] of Object.entries(files)) play.world.writeFile('mgr1', path, text);
 	for (const line of ['true', ...lines]) run(play, 'mgr1', line);
-	const options = { title: 'Title', notes: '', openSteps, words };
-	const folder = projectFolder(play.world.recording(), (from) => new World(from), options);
-	return Object.fromEntries(folder.map(({ path, text }) => [path, text]));
+	const options = { title: 'Title', notes: '', openSteps: [], words, ...facts };
+	return projectFolder(play.world.recording(), (from) => new World(from), options);
 }
 
-it('only masks values that are passwords, and keeps variable names', () => {
-	const others = 'SORT_KEY: created_at\nCACHE_KEY: v2\nJOIN_KEY: user_id\nUSE_TOKEN: off\n';
-	const folder = exported({ 'a.yaml': `${others}API_KEY: open_sesame\nMAPS_KEY: popcorn\nPASSWORD_2: $PASSWORD_3\n` });
-	expect(folder['files/mgr1/a.yaml']).toBe(
-		`${others}API_KEY: __PASSWORD_1__\nMAPS_KEY: __PASSWORD_2__\nPASSWORD_2: $PASSWORD_3\n`
+/** Returns the contents of the folder's files by path. */
+const exported = (
+	files: Record<string, string>,
+	lines: string[] = [],
+	openSteps: string[] = []
+): Record<string, string> =>
+	Object.fromEntries(folderWith(files, lines, { openSteps }).files.map(({ path, text }) => [path, text]));
+
+const stackWith = (quoted: string, inUrl: string): string => `services:
+  db:
+    image: redis:8-alpine
+    command: redis-server --appendonly yes --requirepass '${quoted}'
+    environment: { REDIS_PASSWORD: '${quoted}', TZ: UTC }
+    healthcheck:
+      test: [CMD, redis-cli, -a, "${quoted}", ping]
+  web:
+    image: nginx
+    environment:
+      - DB_HOST=db
+      - DB_PASSWORD=${quoted}
+      - URL=postgres://app:${inUrl}@db/app
+      - OTHER=\${OTHER:-${quoted}}
+      - FROM_SHELL=$FROM_SHELL
+    deploy:
+      labels:
+        # ADMIN_PASSWORD: "${quoted}"
+        anything: "${quoted}"
+`;
+
+it.each(['#Winter2026', 'Tr0ub,4dor', 'letmein', '/slash;and&more', '%7 two words', '2026', '密码!(x)'])(
+	'gives %s one placeholder in all settings, arguments and secrets',
+	(password) => {
+		const files = (value: string, inUrl: string): Record<string, string> => ({
+			'stack.yaml': `${stackWith(value, inUrl)}secrets: { a: { file: ./first } }\n`,
+			first: `${value}\n`,
+			'.env': `WHATEVER=${value}\nQUOTED="${value}" # Why\nDB_PORT=5432\n`,
+			'app.json': `{"db": {"login": "${value}", "port": 5432}}`,
+			Dockerfile: `FROM nginx\nENV A1="${value}" \\\n  TZ=UTC\nCMD ["server", "--login", "${value}"]\n`,
+			'up.sh': `set -e\nexport WORD='${value}'\nssh mgr2 "docker run -e 'ANY=${value}' nginx"\necho Done\n`,
+			'redis.conf': `requirepass "${value}"\n`
+		});
+		const folder = exported(files(password, password.replace('%', '%25')), [
+			`printf '%s' '${password}' | docker secret create b -`,
+			`docker service create -d --secret b -e 'ANY=${password}' redis redis-server --requirepass '${password}'`
+		]);
+		for (const [path, text] of Object.entries(files('__PASSWORD_1__', '__PASSWORD_1__')))
+			expect(folder[`files/mgr1/${path}`], path).toBe(text);
+		expect(folder['setup.sh']!.match(/__PASSWORD_\d+__/g)).toEqual(Array(3).fill('__PASSWORD_1__'));
+		expect(Object.values(folder).join()).not.toContain(password);
+	}
+);
+
+it('hides whole values, however they are quoted', () => {
+	const yaml = (...values: string[]): string =>
+		`services:\n  a:\n    environment:\n${values.map((value, i) => `      PW${i}: ${value}\n`).join('')}`;
+	const folder = exported(
+		{ 'a.yaml': yaml('Tr0ub,4dor', "'it''s'", '"pa$$word"', '#unquoted', '|\n        two\n        lines') },
+		[String.raw`docker service create -d -e A1=it\'s -e "B1=Tr0"'ub,4dor' -e 'C1=pa$word' nginx`]
 	);
+	expect(folder['files/mgr1/a.yaml']).toBe(
+		yaml(
+			'__PASSWORD_1__',
+			"'__PASSWORD_2__'",
+			'"__PASSWORD_3_ESCAPED__"',
+			'__PASSWORD_5__',
+			'|\n        __PASSWORD_4__'
+		)
+	);
+	expect(folder['setup.sh']!.replace(/['"\\]/g, '')).toContain(
+		'-e A1=__PASSWORD_2__ -e B1=__PASSWORD_1__ -e C1=__PASSWORD_3__ nginx'
+	);
+});
+
+it('hides all of a password that YAML splits at its comma', () => {
+	const stack = (value: string): string => `services: { a: { environment: { PW: ${value}, TZ: UTC } } }\n`;
+	expect(exported({ 'a.yaml': stack('Tr0ub,4dor') })['files/mgr1/a.yaml']).toBe(stack('__PASSWORD_1__'));
+});
+
+it("hides the lesson's password, shows what the learner has chosen, and lists what it couldn't parse", () => {
+	const files = { '.env': 'GREETING=Hello\nOTHER=sesame\n', 'notes.txt': 'Ask Ann\n', 'bad.yaml': 'a: [\n' };
+	const folder = folderWith(files, ['cp lostfound/compose.yaml a.yaml'], { shown: ['Hello'] });
+	expect(folder.hidden.map(({ label, value }) => label + value).sort()).toEqual([
+		'GREETING=Hello',
+		'OTHER=sesame',
+		'STORE_PASSWORD:letmein'
+	]);
+	expect(folder.files.find(({ path }) => path.endsWith('.env'))!.text).toMatch(
+		/^GREETING=Hello\nOTHER=__PASSWORD_\d__\n$/
+	);
+	expect(JSON.stringify(folder.files)).not.toContain('letmein');
+	expect(folder.unchecked).toEqual(expect.arrayContaining(['files/mgr1/notes.txt', 'files/mgr1/bad.yaml']));
+	expect(folder.unchecked).not.toContain('files/mgr1/.env');
+	expect(folder.files[0]!.text).toMatch(/unchecked[^]*- files\/mgr1\/notes\.txt/);
+});
+
+it('deploys with a hidden value that needs special characters', () => {
+	const stack = 'services: { web: { image: nginx, environment: { ONE: "#Winter 2026", TWO: sesame } } }\n';
+	const { files } = folderWith({ 'a.yaml': stack }, ['docker stack deploy -c a.yaml a']);
+	const filled = files.map((file) => ({
+		...file,
+		text: file.text.replace(/(single quotes.*\nPASSWORD_\d=)$/m, "$1'#Spring, 2027'")
+	}));
+	const { stdout } = run(runFolder(filled, lesson), 'mgr1', 'docker service inspect a_web');
+	expect(stdout.match(/(?:ONE|TWO)=[^"]*/g)).toEqual(['ONE=#Spring, 2027', `TWO=${NEW_PASSWORD}`]);
 });
 
 it('gives each file a name that any system can unpack, and that setup.sh uses', () => {

@@ -18,7 +18,7 @@ export function folderOf({ world, lesson }: LessonPlay): FolderFile[] {
 		notes,
 		openSteps: [],
 		words
-	});
+	}).files;
 }
 
 export const run = (play: LessonPlay, node: string, text: string): RunResult =>

@@ -1,12 +1,12 @@
-<!-- @component Lists the values that a picture hides, and lets the author show them. -->
+<!-- @component Lists the values that a picture or a download hides, and lets the author show them. -->
 <script lang="ts">
 	import type { PictureTexts } from '../../../languages/en/picture.ts';
-	import type { Hidden } from './mask/line-pieces.ts';
+	import type { Hidden } from '../../../core/redaction/hidden.ts';
 
 	interface Props {
 		values: readonly Hidden[];
 		shown: ReadonlySet<string>;
-		t: PictureTexts;
+		t: PictureTexts['hidden'];
 		onchange: (shown: ReadonlySet<string>) => void;
 	}
 
@@ -21,14 +21,13 @@
 </script>
 
 <fieldset>
-	<legend>{t.hidden.title}</legend>
-	<p>{values.length > 0 ? t.hidden.some : t.hidden.none}</p>
+	<legend>{t.title}</legend>
+	<p>{values.length > 0 ? t.some : t.none}</p>
 	{#each values as { value, label } (value)}
 		<label>
 			<input type="checkbox" checked={shown.has(value)} onchange={() => toggle(value)} />
 			<span
-				>{t.hidden.show} <code>{shortened(value)}</code>{#if label.trim()}{' '}<small
-						>{t.hidden.after(shortened(label.trim()))}</small
+				>{t.show} <code>{shortened(value)}</code>{#if label.trim()}{' '}<small>{t.after(shortened(label.trim()))}</small
 					>{/if}</span
 			>
 		</label>

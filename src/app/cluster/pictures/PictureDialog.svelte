@@ -10,14 +10,13 @@
 	import MarkdownField from './MarkdownField.svelte';
 	import type { Mask } from './mask/mask.ts';
 	import Preview from './Preview.svelte';
+	import SaveDialog from './SaveDialog.svelte';
 	import type { PictureFormat, Subject } from './subject.ts';
 
 	let { subject, t, onclose }: { subject: Subject; t: PictureTexts; onclose: () => void } = $props();
-	const id = $props.id();
 	let formats = $derived<PictureFormat[]>(subject.film ? ['gif', 'png', 'svg'] : ['png', 'svg']);
 	let format = $derived(formats[0]!);
 	let file = $derived(`${subject.name.replace(/[^\p{L}\d._-]+/gu, '-')}.${format}`);
-	let dialog: HTMLDialogElement;
 	let drawn = $state.raw<Drawn>();
 	let progress = $state(0);
 	let failure = $state.raw<Error>();
@@ -49,7 +48,6 @@
 	}
 
 	onMount(() => {
-		dialog.showModal();
 		void start();
 		return () => job?.abort();
 	});
@@ -78,16 +76,24 @@
 	});
 </script>
 
-<dialog bind:this={dialog} lang={subject.language} aria-labelledby={id} {onclose}>
-	<header>
-		<h2 {id}>{t.title}</h2>
+<SaveDialog
+	title={t.title}
+	language={subject.language}
+	{status}
+	closeText={drawn || failure ? t.close : t.cancel}
+	saveText={t.save(format.toUpperCase())}
+	canSave={drawn !== undefined}
+	onsave={save}
+	{onclose}
+>
+	{#snippet options()}
 		<Segmented
 			label={t.format}
 			options={formats.map((value) => ({ value, text: t.formats[value] }))}
 			value={format}
 			onchange={choose}
 		/>
-	</header>
+	{/snippet}
 	<div class="body">
 		<div class="picture">
 			{#if drawn}
@@ -102,58 +108,15 @@
 			{/if}
 		</div>
 		<div class="side">
-			{#if hidden}<HiddenValues values={[...hidden.found.values()]} {shown} {t} onchange={show} />{/if}
+			{#if hidden}<HiddenValues values={[...hidden.found.values()]} {shown} t={t.hidden} onchange={show} />{/if}
 			<MarkdownField {file} alt={drawn?.alt} link={subject.link} hasOwnValues={hidden?.hasOwnValues} {t} />
 		</div>
 	</div>
-	<footer>
-		<p role="status">{status}</p>
-		<button class="button" onclick={() => dialog.close()}>{drawn || failure ? t.close : t.cancel}</button>
-		<button class="button primary" aria-disabled={!drawn} onclick={save}>{t.save(format.toUpperCase())}</button>
-	</footer>
-</dialog>
+</SaveDialog>
 
 <style>
-	dialog {
-		width: 47rem;
-		max-height: calc(100% - 1rem);
-		padding: 0;
-		font-size: 0.875rem;
-		overflow-wrap: anywhere;
-	}
-
-	dialog[open] {
-		display: flex;
-		flex-direction: column;
-	}
-
-	header,
-	footer {
-		display: flex;
-		flex-wrap: wrap;
-		align-items: center;
-		gap: 0.5rem;
-		padding: 0.75rem 1rem;
-	}
-
-	h2,
-	footer p {
-		margin-inline-end: auto;
-	}
-
-	footer {
-		justify-content: flex-end;
-		border-top: 1px solid var(--line);
-		color: var(--ink-2);
-	}
-
-	.button:not(.primary) {
+	.button {
 		color: var(--ink);
-	}
-
-	[aria-disabled='true'] {
-		opacity: 0.45;
-		cursor: default;
 	}
 
 	.body {
@@ -193,10 +156,6 @@
 	@media (width < 680px) {
 		.body {
 			grid-template-columns: minmax(0, 1fr);
-		}
-
-		footer p {
-			flex-basis: 100%;
 		}
 	}
 </style>

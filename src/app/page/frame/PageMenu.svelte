@@ -76,6 +76,7 @@
 			><Icon name="lesson" />{t.asLesson}</button
 		>
 	{/if}
+	{#if app.session}<p class="values">{t.hasOwnValues}</p>{/if}
 	<hr />
 	{#if hasLanguage}
 		<div class="choice">
@@ -123,6 +124,13 @@
 </div>
 
 <style>
+	.values {
+		contain: inline-size;
+		padding: 0 0.625rem 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+	}
+
 	.page-menu {
 		display: grid;
 		width: min(19.5rem, 100vw - 2rem);

@@ -53,6 +53,7 @@
 				</p>
 				<p>{t.stopped.text}</p>
 			{/if}
+			<p>{t.top.hasOwnValues}</p>
 			<OwnValues {app} />
 		</div>
 		<div class="buttons">

@@ -48,6 +48,7 @@
 			<strong>{t.storage[why]}</strong>
 			{worlds.length > 0 || hasProgress ? t.storage.saveFiles(isEmbedded) : t.storage.lost}
 			{#if worlds.length > 0 && hasProgress}{t.storage.both}{/if}
+			{#if worlds.length > 0}{t.top.hasOwnValues}{/if}
 		</p>
 		<div class="buttons">
 			{#each worlds as world (world.id)}
@@ -63,7 +64,11 @@
 {:else if expiring === 'progress' || (expiring && app.session)}
 	<div class="note storage">
 		<Icon name="save" size={18} />
-		<p role="status"><strong>{t.storage.sevenDays}</strong> {t.storage.beforeBreak[expiring]}</p>
+		<p role="status">
+			<strong>{t.storage.sevenDays}</strong>
+			{t.storage.beforeBreak[expiring]}
+			{#if expiring !== 'progress'}{t.top.hasOwnValues}{/if}
+		</p>
 		<div class="buttons">
 			{#if expiring === 'progress'}{@render progress()}{:else}
 				<button class="button small" onclick={() => void saveRecording(app)}>{t.top.save}</button>

@@ -23,6 +23,8 @@
 	let code = $state('');
 	/** The part of the sandbox that didn't fit into the embed code, if any. */
 	let lack = $state<'branches' | 'session' | undefined>();
+	let hasSession = $derived(lesson === undefined && lack !== 'session');
+	const valuesId = $props.id();
 	let isCopied = $state<boolean | undefined>();
 	// Build the code when the menu opens, because Safari only allows copying right after a click.
 	const made = make();
@@ -49,7 +51,10 @@
 	}
 </script>
 
-<button class="row" onclick={() => void copy()}><Icon name="copy" />{t.copy}</button>
+<button class="row" aria-describedby={hasSession ? valuesId : undefined} onclick={() => void copy()}
+	><Icon name="copy" />{t.copy}</button
+>
+{#if hasSession}<p id={valuesId}>{t.hasValues}</p>{/if}
 {#if stepCode}<button class="row" onclick={() => void copy(stepCode)}><Icon name="copy" />{t.step}</button>{/if}
 <p role="status">{isCopied ? t.copied : isCopied === false ? t.notCopied : t.help}</p>
 {#if isCopied === false}

@@ -11,6 +11,7 @@
 	import type { RowProps } from './row-props.ts';
 
 	let { session, close }: RowProps = $props();
+	const valuesId = $props.id();
 	const app = useApp();
 	const { settings } = app;
 	let t = $derived(SHARE_TEXTS[settings.language]);
@@ -81,12 +82,13 @@
 {#if refusal}
 	<p role="status">{refusal}</p>
 	{@render file()}
-	<p>{t.fileHelp}</p>
+	<p>{settings.t.top.hasOwnValues} {t.fileHelp}</p>
 {:else}
-	<button class="row" data-first onclick={() => void copy()}>
+	<button class="row" data-first aria-describedby={valuesId} onclick={() => void copy()}>
 		<Icon name="link" />{t.copy}
 		{#if link}<small>{t.about(size, formatClock(at))}</small>{/if}
 	</button>
+	<p id={valuesId}>{t.linkHasValues}</p>
 	<label>
 		<span>{t.note}</span>
 		<input bind:value={note} maxlength="300" autocomplete="off" />
@@ -94,6 +96,7 @@
 	{#if leftOut > 0}
 		<p>{t.oneBranch}</p>
 		{@render file()}
+		<p>{settings.t.top.hasOwnValues}</p>
 	{/if}
 	{#if link.length > WARN_LINK_LENGTH}<p>{t.long(number.format(WARN_LINK_LENGTH))}</p>{/if}
 	<p role="status">

@@ -8,7 +8,7 @@
 	import { download } from '../../ui/dom/download.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { SESSION_PICTURE } from '../../cluster/pictures/lazy.ts';
-	import { saveFolder } from '../../course/lesson/blocks/save-folder.ts';
+	import { FOLDER_DIALOG } from '../../course/lesson/blocks/lazy-folder.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { useTool } from '../../simulation/worker-client/client.ts';
 	import { SHARE_TEXTS } from '../../work/links/texts.ts';
@@ -61,6 +61,12 @@
 		return name;
 	}
 
+	async function openFolder(): Promise<void> {
+		close();
+		const module = await FOLDER_DIALOG.request().catch(() => undefined);
+		module?.saveFolder(session, settings.language);
+	}
+
 	async function openPicture(): Promise<void> {
 		// Close the menu first, so that the dialog gives the focus back to the Share button.
 		close();
@@ -78,14 +84,20 @@
 				class="row"
 				aria-disabled={isWorking}
 				aria-describedby={helpId}
-				onclick={() => void save(() => (real === 'sh' ? written(real) : saveFolder(session, settings.language)))}
-				>{t[real]}</button
+				aria-haspopup={real === 'folder' ? 'dialog' : undefined}
+				onclick={() => void (real === 'sh' ? save(() => written('sh')) : openFolder())}>{t[real]}</button
 			>
 			<p class="help" id={helpId}>{t.help[real]}</p>
 		{/if}
 		{#each ['md', 'cast'] as const as form (form)}
-			<button class="row" aria-disabled={isWorking} onclick={() => void save(() => written(form))}>{t[form]}</button>
+			<button
+				class="row"
+				aria-disabled={isWorking}
+				aria-describedby="{helpId}-values"
+				onclick={() => void save(() => written(form))}>{t[form]}</button
+			>
 		{/each}
+		<p class="help" id="{helpId}-values">{t.help.transcripts}</p>
 		<button class="row" aria-haspopup="dialog" onclick={() => void openPicture()}>{t.diagram}</button>
 	</div>
 {/if}

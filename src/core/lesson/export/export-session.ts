@@ -1,3 +1,4 @@
+import { hasPassword } from '../../redaction/setup/has-password.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { World } from '../../world/world.ts';
 import { asciicastOf } from './asciicast.ts';
@@ -25,5 +26,15 @@ export function exportSession(
 	form: ExportFormat,
 	titles: Titles
 ): string {
-	return FORMATS[form](sessionLog(recording, create), titles);
+	return exportLog(sessionLog(recording, create), form, titles);
 }
+
+export const exportLog = (log: SessionLog, form: ExportFormat, titles: Titles): string => FORMATS[form](log, titles);
+
+/** Returns true if one of a session's commands or files has a password. */
+export const hasPasswords = ({ entries }: SessionLog): boolean =>
+	entries.some((entry) =>
+		entry.type === 'file'
+			? hasPassword(entry.edit.path, entry.edit.text)
+			: entry.type === 'command' && hasPassword('typed.sh', entry.line)
+	);

@@ -1,11 +1,11 @@
 import { shortPath } from '../files/file-names.ts';
 import { commentText, shellQuote } from '../../formats/shell-quote.ts';
+import { hasPassword } from '../../redaction/setup/has-password.ts';
+import { baseName } from '../../redaction/setup/scan.ts';
 import { changesNothing } from '../script/command-effects.ts';
 import type { CommandPart } from './real-values.ts';
 import type { CommandEntry, FaultEntry, FileEntry, SessionLog } from './session-log.ts';
 import { faultInstructions } from './fault-instructions.ts';
-import { hasPassword } from './folder/credentials.ts';
-import { baseName } from './folder/plan.ts';
 import { functionsFor } from './script-functions.ts';
 import type { Failure } from './strict/failures.ts';
 import { strictCommand } from './strict/strict-command.ts';

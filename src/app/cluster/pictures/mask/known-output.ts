@@ -1,5 +1,5 @@
 import { forEachChild, parse, type Command, type SyntaxNode } from 'unbash';
-import { MACHINE_TOOL } from './picture-redactor.ts';
+import { MACHINE_TOOL } from '../../../../core/redaction/picture-redactor.ts';
 
 /** Matches the docker commands that print names, states and errors, but no settings, logs or files. */
 const DOCKER_REPORT =

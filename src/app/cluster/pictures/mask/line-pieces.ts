@@ -1,14 +1,6 @@
 import { forEachChild, parse, type Assignment, type Command, type SyntaxNode, type Word, type WordPart } from 'unbash';
-import { escapeRegExp } from '../../../../core/formats/regex/escape.ts';
-import { GAP, type PictureRedactor } from './picture-redactor.ts';
-
-/** A value that a picture hides. */
-export interface Hidden {
-	/** The value without its quotes. */
-	value: string;
-	/** The text that tells the value's purpose, such as `DB_PASSWORD=` or `-p`. It can be empty. */
-	label: string;
-}
+import { alignedPieces, type Hidden } from '../../../../core/redaction/hidden.ts';
+import { GAP, type PictureRedactor } from '../../../../core/redaction/picture-redactor.ts';
 
 /** A line or a word. If none of its values is hidden after all, it's shown as it was typed. */
 export interface Group {
@@ -27,8 +19,6 @@ export interface Context {
 /** Longer and more deeply nested lines are hidden as a whole. */
 const MAX_LENGTH = 20_000;
 const MAX_DEPTH = 5;
-/** Words with more hidden parts are hidden as a whole. */
-const MAX_GAPS = 3;
 /** Matches a comment, or a word between the commands. */
 const OTHER_TEXT = /#.*|[^\s;&|()<>]+/g;
 const KEYWORD = /^(?:if|then|elif|else|fi|for|in|do|done|while|until|case|esac|time|function|[{}!\\]|\[\[|\]\])$/;
@@ -198,14 +188,4 @@ class LineSplitter {
 	private add({ pos, end }: Span, piece: Piece = this.line.slice(pos, end)): void {
 		this.spans.push({ pos, end, piece });
 	}
-}
-
-/** Finds the parts of `value` that are gaps in `shown`. If that's not possible, the whole value is hidden. */
-export function alignedPieces(value: string, shown: string, label: string): (string | Hidden)[] {
-	if (value === '' || (shown === value && !value.includes(GAP))) return [value];
-	const kept = shown.split(GAP);
-	const pattern = kept.length <= MAX_GAPS + 1 && new RegExp(`^${kept.map(escapeRegExp).join('(.+)')}$`, 's');
-	const match = pattern && pattern.exec(value);
-	if (!match) return [{ value, label }];
-	return kept.flatMap((text, i) => (i === 0 ? [text] : [{ value: match[i]!, label: kept[i - 1] || label }, text]));
 }

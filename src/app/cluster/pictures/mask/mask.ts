@@ -1,10 +1,10 @@
-import { KNOWN_PHRASE } from '../../../../common/redaction/messages.ts';
-import { HASH } from '../../../../core/lesson/export/passwords.ts';
+import { KNOWN_PHRASE } from '../../../../core/redaction/messages.ts';
+import { alignedPieces, HASH, isDistinctive, type Hidden } from '../../../../core/redaction/hidden.ts';
 import { hasKnownOutput } from './known-output.ts';
-import { alignedPieces, hiddenIn, piecesOf, type Context, type Group, type Hidden, type Piece } from './line-pieces.ts';
-import { PictureRedactor } from './picture-redactor.ts';
+import { hiddenIn, piecesOf, type Context, type Group, type Piece } from './line-pieces.ts';
+import { PictureRedactor } from '../../../../core/redaction/picture-redactor.ts';
 import type { Sources } from './sources.ts';
-import { isDistinctive, ValueFinder } from './value-finder.ts';
+import { ValueFinder } from './value-finder.ts';
 
 /** Every value gets the same mask, so that its length stays hidden too. */
 const MASK = '••••••';

@@ -1,4 +1,4 @@
-import { imageNames, namesIn } from '../../../../common/redaction/names.ts';
+import { imageNames, namesIn } from '../../../../core/redaction/names.ts';
 import type { Action, Lesson } from '../../../../core/lesson/lesson-types.ts';
 import { escapeRegExp } from '../../../../core/formats/regex/escape.ts';
 import type { ServiceSummary } from '../../../../core/trace-events.ts';

@@ -1,5 +1,5 @@
 import { escapeRegExp } from '../../../../core/formats/regex/escape.ts';
-import type { Hidden } from './line-pieces.ts';
+import { isDistinctive, type Hidden } from '../../../../core/redaction/hidden.ts';
 
 /** Longer values are only found by their words. */
 const MAX_LENGTH = 500;
@@ -8,10 +8,6 @@ const MIN_WORD = 3;
 /** The bytes that Go and curl, `encodeURIComponent` and `encodeURI` escape. */
 const ESCAPED_IN_URLS = [/[^\w.~-]/g, /[^\w.~!*'()-]/g, /[^\w.~!*'()#$&+,/:;=?@-]/g];
 const CUT_WORD = /(?<![^\W_])[^\W_]{2,}(?=…)/g;
-
-/** Returns true for a text that can't be a word or a number in one of our own sentences. */
-export const isDistinctive = (text: string): boolean =>
-	text.length >= 6 && !/^(?:[A-Za-z][a-z -]*|\d+[.:][\d.:]+|\p{Script=Han}+)$/u.test(text);
 
 /** Returns the forms in which a value can reappear: whole, escaped, encoded, or word by word. */
 function formsOf(value: string): string[] {

@@ -54,6 +54,7 @@
 			>
 		{/if}
 	</div>
+	{#if !block.isPrintOnly}<p>{t.hasValues}</p>{/if}
 	<p role="status">{status && t[status]}</p>
 </div>
 

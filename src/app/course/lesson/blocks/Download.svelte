@@ -5,30 +5,24 @@
 	import { useApp } from '../../../state/app-state.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';
-	import { saveFolder } from './save-folder.ts';
+	import { FOLDER_DIALOG } from './lazy-folder.ts';
 	import { FILE_TEXTS } from './texts.ts';
 
 	let { session, block }: BlockProps<'download'> = $props();
 	const { settings } = useApp();
 	let t = $derived(FILE_TEXTS[settings.language].checklist);
-	let status = $state<'packing' | 'failed'>();
 
 	async function save(): Promise<void> {
-		if (status === 'packing') return;
-		status = 'packing';
-		try {
-			await saveFolder(session, settings.language, block.markdown);
-			status = undefined;
-		} catch (error) {
-			console.error(error);
-			status = 'failed';
-		}
+		// The lazy loader shows its own notice if it fails.
+		const module = await FOLDER_DIALOG.request().catch(() => undefined);
+		module?.saveFolder(session, settings.language, block.markdown);
 	}
 </script>
 
 <div class="card">
-	<button class="button" disabled={session.phase !== 'live'} onclick={save}><Icon name="save" />{t.folder}</button>
-	<p role="status">{status && t[status]}</p>
+	<button class="button" aria-haspopup="dialog" disabled={session.phase !== 'live'} onclick={save}
+		><Icon name="save" />{t.folder}</button
+	>
 	<div class="prose small">{@html block.html}</div>
 </div>
 
@@ -40,8 +34,8 @@
 		font-size: 0.875rem;
 	}
 
-	p {
-		margin: 0.5rem 0;
+	.prose {
+		margin-top: 0.5rem;
 	}
 
 	.prose :global(p + p) {

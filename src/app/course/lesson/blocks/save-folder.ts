@@ -1,23 +1,26 @@
+import { mount, unmount } from 'svelte';
 import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
+import type { Recording } from '../../../../core/world/recording.ts';
+import type { ZippedFolder } from '../../../simulation/worker/tools/zipped-folder.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import { useTool } from '../../../simulation/worker-client/client.ts';
-import { download } from '../../../ui/dom/download.ts';
+import FolderDialog from './FolderDialog.svelte';
 
 /**
- * Downloads the session as a folder for real servers, and returns the archive's name.
+ * Opens the dialog that saves the session as a folder for real servers.
  * @param notes Markdown for the README. By default, it's the text of the lesson's last `download` fence.
  */
-export async function saveFolder(session: Session, language: Language, notes?: string): Promise<string> {
+export function saveFolder(session: Session, language: Language, notes?: string): void {
 	const { title, steps, project } = session.initial!.lesson!;
 	const fence = steps.flatMap(({ blocks }) => blocks).findLast((block) => block.type === 'download');
 	const states = session.facts.presentLesson?.steps;
 	const open = project ? steps.filter((step, i) => checksOf(step).length > 0 && !states?.[i]?.done) : [];
-	const { name, zip } = await useTool('zippedFolder', await session.recording(), language, {
-		title,
-		notes: notes ?? fence?.markdown ?? '',
-		openSteps: open.map((step) => step.title)
-	});
-	download(zip, name, 'application/zip');
-	return name;
+	const facts = { title, notes: notes ?? fence?.markdown ?? '', openSteps: open.map((step) => step.title) };
+	// The folder that's saved has to come from the same recording as the list of its values.
+	let recording: Recording | undefined;
+	const pack = async (shown: string[]): Promise<ZippedFolder> =>
+		useTool('zippedFolder', (recording ??= await session.recording()), language, { ...facts, shown });
+	const onclose = (): void => void unmount(dialog);
+	const dialog = mount(FolderDialog, { target: document.body, props: { pack, language, onclose } });
 }

@@ -1,5 +1,5 @@
 import { zipSync, type Zippable } from 'fflate';
-import { hasPassword } from '../../../../core/lesson/export/folder/credentials.ts';
+import { hasPassword } from '../../../../core/redaction/setup/has-password.ts';
 import type { Files } from '../../../../core/sim/fs/files.ts';
 import { joinPath } from '../../../../core/sim/fs/paths.ts';
 import { bytesOf } from '../../../../core/sim/utf8.ts';

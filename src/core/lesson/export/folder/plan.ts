@@ -1,3 +1,4 @@
+import { baseName } from '../../../redaction/setup/scan.ts';
 import { INTERRUPTED } from '../strict/failures.ts';
 import { changesOf, isEdit, isExperiment, isPreparation, lineOf, writesSystemFile } from './effects.ts';
 import { isWorkFile, keyOf, type FileVersion, type History, type Program, type TypedCommand } from './history.ts';
@@ -17,8 +18,6 @@ const DEFINITION =
 const definedBy = ({ text }: TypedCommand): string =>
 	/^(?:(?:export|alias|unset|function)\s+)?([\w-]*)/.exec(text)![1]!;
 export const wordsIn = (text: string): string[] => text.split(/[^\w.-]+/);
-
-export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** Returns true if the text contains the file's base name as a whole word. */
 export const mentions = (text: string, { path }: FileVersion): boolean =>

@@ -1,8 +1,9 @@
 // Decides which files only their owner may read.
 
 import { shellQuote } from '../../../formats/shell-quote.ts';
+import { hasPrivateKey } from '../../../redaction/setup/has-password.ts';
 import { shortPath } from '../../files/file-names.ts';
-import { hasPrivateKey } from './credentials.ts';
+import type { Source } from './credentials.ts';
 import { systemFilesOf } from './effects.ts';
 import type { FileVersion, TypedCommand } from './history.ts';
 import { fullText, mentions } from './plan.ts';
@@ -19,18 +20,18 @@ export const ownerOnly = (mode: number): number => (mode & 0o100 ? 0o700 : 0o600
  */
 export function protectingLines(
 	typed: TypedCommand,
-	generalize: (text: string, machine: string) => string
+	generalize: (source: Source | string, machine: string) => string
 ): { before: string[]; after: string[] } {
 	const { text, machine, programs } = typed;
 	const printsPassword = programs.some(({ output }) => isConfidential(generalize(output.trim(), machine)));
-	const hasPassword = printsPassword || isConfidential(generalize(text, machine));
+	const hasPassword = printsPassword || isConfidential(generalize({ text }, machine));
 	// A redirection may be meant for another machine or a container, if the command reaches one.
 	const isLocal = programs.every(({ name }) => !/^(?:ssh|docker (?:exec|run))$/.test(name));
 	const inSystem = hasPassword && isLocal ? systemFilesOf(typed) : [];
 	const files = [
 		...typed.written.filter(
 			(file) =>
-				isConfidential(generalize(file.text ?? '', file.machine)) &&
+				isConfidential(generalize({ path: file.path, text: file.text ?? '' }, file.machine)) &&
 				// Containers may write to their own folders at the same time.
 				(mentions(fullText(typed), file) || /> *"?\$|\.sh\b/.test(text))
 		),

@@ -1,9 +1,10 @@
 import { commentText } from '../../../formats/shell-quote.ts';
+import type { Hidden } from '../../../redaction/hidden.ts';
 import type { ClusterShape } from '../../../world/cluster-shape.ts';
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';
 import { isMark, upToMark } from '../../run/test-marks.ts';
-import { domainOf, settingsOf, variableOf } from './settings.ts';
+import { domainOf, settingsOf, variableOf, withPlaceholders } from './settings.ts';
 import { setupFunctions } from './setup-functions.ts';
 import { laptopOf, setupOf, type FolderFile } from './setup.ts';
 import type { ProjectFolderTexts, ReadmeFacts } from './texts.ts';
@@ -14,7 +15,20 @@ export interface ProjectFacts {
 	notes: string;
 	/** The titles of the steps that the learner hasn't passed. */
 	openSteps: readonly string[];
+	/** The values that the learner has chosen to leave in. */
+	shown?: readonly string[];
 }
+
+export interface ProjectFolder {
+	files: FolderFile[];
+	/** The values that have a placeholder, or would have one if they weren't shown. The script generates the others. */
+	hidden: Hidden[];
+	/** The files and commands that couldn't be parsed. */
+	unchecked: string[];
+}
+
+/** Matches the values that need no quotes in any file. setup.sh accepts the same characters. */
+const PLAIN = /^[\w@:/.+=-]*$/;
 
 /**
  * Exports a session as a folder of files and scripts that reproduces the setup on real servers.
@@ -23,15 +37,16 @@ export interface ProjectFacts {
 export function projectFolder(
 	whole: Recording,
 	create: (beginning: Recording) => World,
-	{ title, notes, openSteps, words }: ProjectFacts & { words: ProjectFolderTexts }
-): FolderFile[] {
+	{ title, notes, openSteps, shown = [], words }: ProjectFacts & { words: ProjectFolderTexts }
+): ProjectFolder {
 	// If the learner is watching a failed test, cut the test's commands off the end of the recording.
 	const recording = whole.inputs.some((input) => isMark(input, 'copy')) ? upToMark(whole, 'copy') : whole;
 	const { cluster } = recording;
 	const { files, lines, credentials, ...facts } = setupOf(
 		recording,
 		create({ ...recording, inputs: [], end: 0 }),
-		words
+		words,
+		shown
 	);
 	const places = [...files, ...lines.map((text) => ({ path: `setup.sh: ${commentText(text)}`, text }))];
 	const placeOf = (name: string): string | undefined => places.find(({ text }) => text.includes(`__${name}_`))?.path;
@@ -52,16 +67,21 @@ export function projectFolder(
 	const passwords = used.map(({ name }) => name).filter((name) => name.startsWith('PASSWORD_'));
 	const asked = passwords.toSorted((a, b) => Number(remembered.includes(a)) - Number(remembered.includes(b)));
 	const renumber = (name: string): string => (asked.includes(name) ? `PASSWORD_${asked.indexOf(name) + 1}` : name);
+	const entered = used.filter(({ name }) => !remembered.includes(name));
+	// A value that had other characters isn't always a password, so it has to be possible to enter it again.
+	const verbatim = entered.filter(({ name, value }) => name.startsWith('HASH') || !PLAIN.test(value));
+	const labelOf = ({ label }: Hidden): string =>
+		withPlaceholders(credentials.redactRepeats(label.trim()), settingsOf(cluster, t));
 	const t = words.settings;
 	const settings = [
 		...servers.map(({ name }) => ({ name: `SSH_${variableOf(name)}`, comment: t.ssh(name) })),
 		...settingsOf(cluster, t).filter(({ name }) => placeOf(name)),
-		...used
-			.filter(({ name }) => !remembered.includes(name))
-			.map(({ name }) => ({
-				name: renumber(name),
-				comment: t[name.startsWith('HASH') ? 'hash' : 'password'](placeOf(name)!)
-			}))
+		...entered.map((one) => ({
+			name: renumber(one.name),
+			comment: one.name.startsWith('HASH')
+				? t.hash(placeOf(one.name)!)
+				: (verbatim.includes(one) ? t.verbatim : '') + t.password(placeOf(one.name)!, labelOf(one))
+		}))
 	];
 	const networks = [cluster.network, ...servers.flatMap((one) => one.public?.replace(/(?<!\d)\d+$/, '') ?? [])];
 	const readme = words.readme({
@@ -85,6 +105,7 @@ machines='${servers.map(({ name }) => name).join(' ')}'
 laptop='${laptop ?? ''}'
 settings='${settings.map(({ name }) => name).join(' ')}'
 values='${remembered.map(renumber).join(' ')}'
+verbatim='${verbatim.map(({ name }) => renumber(name)).join(' ')}'
 prepare "$@"
 
 ${steps.map((line) => line.replace(/(?<=^remember )\w+/, renumber)).join('\n')}
@@ -103,10 +124,12 @@ ${ending.join('\n')}
 		{ path: '.gitignore', text: '/settings.sh\n/work/\n', mode: 0o644 },
 		...files
 	];
-	return folder.map((file) => ({
-		...file,
-		text: file.text.replace(/(?<=__)PASSWORD_\d+(?=__|_ESCAPED__)/g, renumber)
-	}));
+	const renumbered = (text: string): string => text.replace(/(?<=__)PASSWORD_\d+(?=__|_ESCAPED__)/g, renumber);
+	return {
+		files: folder.map((file) => ({ ...file, text: renumbered(file.text) })),
+		hidden: [...entered, ...credentials.shown.values()].map(({ value, label }) => ({ value, label })),
+		unchecked: facts.unchecked.map(renumbered)
+	};
 }
 
 function namesOf(cluster: ClusterShape): ReadmeFacts['names'] {

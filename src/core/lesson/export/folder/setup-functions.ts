@@ -135,7 +135,7 @@ prepare() {
 	for name in $settings; do
 		case $name in SSH_*) [ -z "${'$'}{RUN:-}" ] || continue ;; esac
 		[ -n "${'$'}{!name}" ] || stop "Set $name in settings.sh."
-		case $name in HASH_*) continue ;; esac
+		case " $verbatim " in *" $name "*) continue ;; esac
 		case ${'$'}{!name} in *[!A-Za-z0-9@:/.+=_-]*) stop "$name can only have letters, digits and @:/.+=_-" ;; esac
 	done
 	mkdir -p "$WORK" && chmod 700 "$WORK" && touch "$WORK/values.sh" && . "$WORK/values.sh" || exit

@@ -6,18 +6,20 @@ import type { CommandPart } from '../real-values.ts';
 import { INTERRUPTED, type Failure } from '../strict/failures.ts';
 import type { FileFinder } from '../strict/script-files.ts';
 import { strictCommand } from '../strict/strict-command.ts';
-import type { Credential } from './credentials.ts';
+import type { Credential, Source } from './credentials.ts';
 import { lineOf } from './effects.ts';
 import type { Program, TypedCommand } from './history.ts';
 import type { Command } from './plan.ts';
 import { protectingLines } from './private-files.ts';
 import { variableOf, wholeAddressOf } from './settings.ts';
 
+/** Replaces simulated addresses, tokens and hidden values with placeholders. A string is neither a file nor a command. */
+export type Generalize = (source: Source | string, machine: string) => string;
+
 export interface LineContext {
 	cluster: ClusterShape;
 	credentials: readonly Credential[];
-	/** Replaces simulated addresses, tokens and passwords with placeholders. */
-	generalize: (text: string, machine: string) => string;
+	generalize: Generalize;
 	findFile: FileFinder;
 	/** The machine that has created the swarm. */
 	manager: string;
@@ -98,8 +100,7 @@ const quoted = (text: string): string =>
 
 function commandText({ typed, definitions }: Command, context: LineContext): ReturnType<typeof strictCommand> {
 	const { cluster, credentials, generalize, findFile } = context;
-	const textOf = ({ parts, machine }: TypedCommand): string =>
-		generalize(parts.map((part) => partText(part, cluster)).join(''), machine);
+	const textOf = (one: TypedCommand): string => generalize({ text: typedText(one, cluster) }, one.machine);
 	const before = definitions.map((one) => {
 		const made = credentials.find(({ source }) => source === one);
 		if (made) return `${ASSIGNED.exec(one.text)?.[0] ?? ''}'__${made.name}__'; `;
@@ -133,6 +134,10 @@ function generalized(failure: Failure, { generalize }: LineContext): Failure {
 	]);
 	return { ...failure, variables: Object.fromEntries(variables) };
 }
+
+/** Returns a command with names in place of the simulation's IDs. */
+export const typedText = ({ parts }: TypedCommand, cluster: ClusterShape): string =>
+	parts.map((part) => partText(part, cluster)).join('');
 
 function partText(part: CommandPart, cluster: ClusterShape): string {
 	if (typeof part === 'string') return part;

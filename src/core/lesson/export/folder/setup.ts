@@ -1,15 +1,18 @@
 import { commentText, shellQuote } from '../../../formats/shell-quote.ts';
+import { namesIn } from '../../../redaction/names.ts';
+import { hasPrivateKey } from '../../../redaction/setup/has-password.ts';
+import { baseName } from '../../../redaction/setup/scan.ts';
 import { joinsAtStart, type ClusterShape } from '../../../world/cluster-shape.ts';
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';
 import { shortPath } from '../../files/file-names.ts';
-import { Credentials, hasPrivateKey } from './credentials.ts';
+import { Credentials, type Source } from './credentials.ts';
 import { FolderPaths } from './folder-paths.ts';
 import { historyOf } from './history.ts';
-import { baseName, isUnusedCompose, isUsed, planOf } from './plan.ts';
+import { isUnusedCompose, isUsed, planOf, type Action } from './plan.ts';
 import { isConfidential, ownerOnly } from './private-files.ts';
 import { settingsOf, withPlaceholders } from './settings.ts';
-import { commandLines, swarmSetupLines } from './setup-lines.ts';
+import { commandLines, swarmSetupLines, typedText, type Generalize } from './setup-lines.ts';
 import { shorten } from './shorten.ts';
 import type { ProjectFolderTexts, ReadmeFacts } from './texts.ts';
 import { withoutUnusedImages } from './unused-images.ts';
@@ -25,7 +28,7 @@ export interface FolderFile {
 export const laptopOf = ({ machines }: ClusterShape): string | undefined =>
 	machines.find(({ outside }) => outside)?.name;
 
-interface Setup extends Pick<ReadmeFacts, 'leftOut' | 'unused' | 'privateFiles'> {
+interface Setup extends Pick<ReadmeFacts, 'leftOut' | 'unused' | 'privateFiles' | 'unchecked'> {
 	files: FolderFile[];
 	lines: string[];
 	credentials: Credentials;
@@ -34,21 +37,36 @@ interface Setup extends Pick<ReadmeFacts, 'leftOut' | 'unused' | 'privateFiles'>
 /**
  * Returns the learner's files and the lines of setup.sh. Simulated addresses, tokens and passwords are replaced with
  * placeholders.
+ * @param shown the values that the learner has chosen to leave in
  */
-export function setupOf(recording: Recording, world: World, words: ProjectFolderTexts): Setup {
+export function setupOf(
+	recording: Recording,
+	world: World,
+	words: ProjectFolderTexts,
+	shown: readonly string[]
+): Setup {
 	const { cluster } = recording;
 	const managerTokens = new Set([world.view.bestStore()?.swarm?.managerToken]);
 	world.sim.trace.listen(({ type }) => {
 		if (type === 'command.end') managerTokens.add(world.view.bestStore()?.swarm?.managerToken);
 	});
 	const history = historyOf(recording, world);
-	const credentials = new Credentials(history);
+	const credentials = new Credentials(history, {
+		names: namesIn(world.view),
+		supplied: cluster.files?.map(({ text }) => text) ?? [],
+		shown
+	});
 	const settings = settingsOf(cluster, words.settings);
-	const generalize = (text: string, machine: string): string => {
-		const withoutTokens = text
+	const withoutTokens = (text: string): string =>
+		text
 			.replace(/SWMTKN-[\w-]+/g, (token) => (managerTokens.has(token) ? '__MANAGER_TOKEN__' : '__WORKER_TOKEN__'))
 			.replace(/SWMKEY-[\w+/-]+/g, 'YOUR_UNLOCK_KEY');
-		const general = withPlaceholders(credentials.redact(withoutTokens), settings);
+	const generalize: Generalize = (source, machine) => {
+		const redacted =
+			typeof source === 'string'
+				? credentials.redactRepeats(withoutTokens(source))
+				: credentials.redact({ ...source, text: withoutTokens(source.text) });
+		const general = withPlaceholders(redacted, settings);
 		// Map the laptop's home folder to `work`, so that the script doesn't overwrite files in the learner's real home
 		// folder.
 		return machine === laptopOf(cluster)
@@ -87,6 +105,13 @@ export function setupOf(recording: Recording, world: World, words: ProjectFolder
 	const paths = new FolderPaths();
 	const privateFiles = new Set<string>();
 	const copied = actions.flatMap((one) => (one.type === 'copy' ? [one.file] : []));
+	const sourcesOf = (action: Action): Source[] =>
+		action.type === 'copy'
+			? [{ path: action.file.path, text: withoutTokens(action.file.text!) }]
+			: [...action.definitions, action.typed].map((one) => ({ text: withoutTokens(typedText(one, cluster)) }));
+	credentials.collect(actions.flatMap(sourcesOf).filter(({ text }) => !hasPrivateKey(text)));
+	const isChecked = (action: Action): boolean => sourcesOf(action).every((one) => credentials.isChecked(one));
+	const unchecked = new Set<string>();
 	const findFile = (machine: string, path: string): string | undefined => {
 		const named = copied.filter((file) => baseName(file.path) === baseName(path));
 		const inFolder = named.filter((file) => file.path.endsWith(path.replace(/^[.~]?\/?/, '/')));
@@ -107,18 +132,19 @@ export function setupOf(recording: Recording, world: World, words: ProjectFolder
 				cleanUp.push(`run ${machine} ${shellQuote(`rm -f -- ${shellQuote(shortPath(target))}`)}`);
 			}
 			const path = paths.of(action.file);
-			const text = generalize(action.file.text!, machine);
+			const text = generalize({ path: target, text: action.file.text! }, machine);
 			const mode = isConfidential(text) ? ownerOnly(action.file.mode) : action.file.mode;
 			if (isConfidential(text)) privateFiles.add(`${machine}:${generalize(shortPath(target), '')}`);
 			if (hasPrivateKey(text)) leftOut.add(path);
 			// The script has to read each file, whatever mode it gets on its machine.
 			else files.set(path, { path, text, mode: (mode | 0o600) & 0o755 });
+			if (files.has(path) && !isChecked(action)) unchecked.add(path);
 			waiting.set(
 				`copy ${machine} ${shellQuote(path)} ${shellQuote(generalize(shortPath(target), ''))}${mode === 0o644 ? '' : ` ${mode.toString(8)}`}`,
 				{ target, text }
 			);
 		} else if (hasPrivateKey(action.typed.text))
-			leftOut.add(commentText(generalize(action.typed.text.split(/\n|-----|\{/)[0]!, '')));
+			leftOut.add(commentText(generalize({ text: action.typed.text.split(/\n|-----|\{/)[0]! }, '')));
 		else {
 			// If scp sends a file that is still waiting for its password, copy the file now anyway, or scp would fail.
 			const sent = action.changes.flatMap((one) => (one.name === 'scp' ? one.files : []));
@@ -133,6 +159,7 @@ export function setupOf(recording: Recording, world: World, words: ProjectFolder
 				findFile: (path) => findFile(action.typed.machine, path)
 			});
 			lines.push(...added);
+			if (!isChecked(action)) unchecked.add(`setup.sh: ${commentText(generalize(sourcesOf(action).at(-1)!, ''))}`);
 			for (const line of added) {
 				const [, machine, path] = /^(?:create|make)_private (\S+) (.*)/s.exec(line) ?? [];
 				if (path) privateFiles.add(`${machine!}:${path}`);
@@ -155,6 +182,7 @@ export function setupOf(recording: Recording, world: World, words: ProjectFolder
 		lines: [...lines, ...cleanUp],
 		leftOut: [...leftOut],
 		unused,
+		unchecked: [...unchecked],
 		privateFiles: [...privateFiles],
 		credentials
 	};

@@ -13,7 +13,10 @@ export interface ProjectFolderTexts {
 		domain: string;
 		email: string;
 		mtu: string;
-		password(place: string): string;
+		/** @param label the text before the value, such as `DB_PASSWORD=`. It can be empty. */
+		password(place: string, label: string): string;
+		/** For a value that may have any character. */
+		verbatim: string;
 		hash(place: string): string;
 		inPractice(value: string): string;
 	};
@@ -33,6 +36,8 @@ export interface ReadmeFacts {
 	leftOut: string[];
 	/** Files and commands that still contain simulated addresses, which the learner has to edit by hand. */
 	toEdit: string[];
+	/** Files and commands that couldn't be parsed, and so may still have passwords. */
+	unchecked: string[];
 	/** The titles of the project's steps that the learner hasn't passed. */
 	openSteps: readonly string[];
 	/** Compose files, secrets and configs that weren't exported because nothing uses them. */

@@ -1,5 +1,5 @@
-import { FACTS } from '../../core/images/catalog/facts.ts';
-import { shellPrograms } from '../../core/programs/table.ts';
+import { FACTS } from '../images/catalog/facts.ts';
+import { shellPrograms } from '../programs/table.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
@@ -12,8 +12,8 @@ const HOST_RULE = /Host\(`[a-z\d.-]+`\)(?: *&& *PathPrefix\(`\/[a-z]{0,12}`\))?/
 const ZONES = new Set(['UTC', 'Etc/UTC', ...Intl.supportedValuesOf('timeZone')]);
 
 /** Builds a regex for setting names whose last segment is one of the space-separated `names`. */
-const ending = (names: string): RegExp => new RegExp(`(?:^|[._-])(?:${names.replaceAll(' ', '|')})$`, 'i');
-const oneOf = (values: string): RegExp => new RegExp(`^(?:${values.replaceAll(' ', '|')})$`, 'i');
+export const ending = (names: string): RegExp => new RegExp(`(?:^|[._-])(?:${names.replaceAll(' ', '|')})$`, 'i');
+export const oneOf = (values: string): RegExp => new RegExp(`^(?:${values.replaceAll(' ', '|')})$`, 'i');
 
 /** Pairs of a setting's name and the values that are safe to show for it. */
 export const SETTINGS: readonly (readonly [name: RegExp, value: Pick<RegExp, 'test'>])[] = [

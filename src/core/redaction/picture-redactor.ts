@@ -1,6 +1,6 @@
-import { redactArgv } from '../../../../common/redaction/commands.ts';
-import { NETWORK_TOOLS, SWITCH } from '../../../../common/redaction/harmless.ts';
-import { KeepList, Redactor } from '../../../../common/redaction/redactor.ts';
+import { redactArgv } from './commands.ts';
+import { NETWORK_TOOLS, SWITCH } from './harmless.ts';
+import { KeepList, Redactor } from './redactor.ts';
 
 /** Stands for a hidden part of a word. It's a noncharacter, which texts don't contain. */
 export const GAP = '\uFDD0';
@@ -14,7 +14,7 @@ const NAMING_OPTION =
 	/^(?:compose-file|env-file|workdir|hostname|volume|tag|platform|restart|stop-signal|cap-(?:add|drop)|resolve-image|scope|gateway|ip-range|data-path-addr|default-addr-pool)$/;
 const MOUNT_FIELD = /^(?:(?:type|source|src|target|destination|dst|readonly|ro)=[\w./-]+|readonly|ro)$/;
 /** Matches the names of settings for which even `yes` or `1` can be a password. */
-const MAYBE_SECRET = /^.?$|pass|pw|secret|token|key|auth|pin|cred/i;
+export const SECRET_NAME = /pass|pw|secret|token|key|auth|pin|cred/i;
 /** Matches the options and formats of echo and printf. */
 const FORMAT = /^(?:-[neE]{1,2}|%s(?:\\n)?)$/;
 
@@ -23,7 +23,7 @@ export class PictureRedactor extends Redactor {
 	/** @param placementKeys the node labels that constraints and preferences use */
 	constructor(
 		names: ReadonlySet<string>,
-		private readonly placementKeys: ReadonlySet<string>
+		protected readonly placementKeys: ReadonlySet<string>
 	) {
 		super({ mask: GAP, keep: new KeepList(), names });
 	}
@@ -52,7 +52,7 @@ export class PictureRedactor extends Redactor {
 	}
 
 	override value(name: string, value: string): string {
-		if (value !== '' && SWITCH.test(value) && MAYBE_SECRET.test(name)) return GAP;
+		if (value !== '' && SWITCH.test(value) && (name.length <= 1 || SECRET_NAME.test(name))) return GAP;
 		if (this.placementKeys.has(name) || (NAMING_OPTION.test(name) && PLAIN_WORD.test(value))) return value;
 		if (name === '' && value === '.') return value;
 		if (name.endsWith('_FILE') && /^\/run\/secrets\/[\w.-]+$/.test(value)) return value;

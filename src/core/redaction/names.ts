@@ -1,4 +1,4 @@
-import type { ClusterView } from '../../core/view/cluster.ts';
+import type { ClusterView } from '../view/cluster.ts';
 
 /** Returns an image's reference with and without its digest. */
 export const imageNames = (image: string): string[] => [image, image.replace(/@.*/, '')];

@@ -1,4 +1,4 @@
-import { shellQuote } from '../../core/formats/shell-quote.ts';
+import { shellQuote } from '../formats/shell-quote.ts';
 import { redactDockerArguments } from './docker-arguments.ts';
 import {
 	AMOUNT,
