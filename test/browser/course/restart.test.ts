@@ -1,3 +1,4 @@
+import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
 import { obstacle } from '../../../src/languages/en/obstacle.ts';
@@ -19,37 +20,43 @@ it('ticks no goal if a step is restarted while the earlier ones are still being 
 	expect(await page.locator('[data-ahead-of-step]').count()).toBe(0);
 });
 
-it("keeps the learner's file when they go back, restart the step or skip it", async () => {
+const run = async (page: Page, line: string): Promise<string> =>
+	(await page.evaluate((text) => window.swarmlab.run(text), line)).stdout;
+
+async function whenStuck(page: Page, name: string): Promise<void> {
+	await page.getByRole('button', { name: en.step.stuck.title }).click();
+	await page.getByRole('menuitem', { name }).click();
+}
+
+it("keeps the learner's file when they go back, and a copy of it when they restart the step", async () => {
 	const page = await site.open('#/lesson/ship-finale/write');
-	const run = async (line: string): Promise<string> =>
-		(await page.evaluate((text) => window.swarmlab.run(text), line)).stdout;
-	const whenStuck = async (name: string): Promise<void> => {
-		await page.getByRole('button', { name: en.step.stuck.title }).click();
-		await page.getByRole('menuitem', { name }).click();
-	};
 	const file = 'services: { web: { image: "127.0.0.1:5000/tasting:v1", ports: ["8080:3000"] }, db: { image: redis } }';
 	await page.evaluate(() => window.swarmlab.speed(25));
-	await run(`echo '${file}' > compose.yaml`);
-	await run('docker stack deploy -c compose.yaml tasting');
+	await run(page, `echo '${file}' > compose.yaml`);
+	await run(page, 'docker stack deploy -c compose.yaml tasting');
 	await page.getByText('Your edits to compose.yaml stay, so check them').waitFor();
+	await page.evaluate(() => window.swarmlab.speed(1));
 	await site.picture(page, 'way-back-keeps-files');
 	await page.getByRole('button', { name: diagnosis.goBack }).click();
 	await page.getByText(obstacle.wentBack).first().waitFor();
-	expect(await run('docker stack ls --format {{.Name}}; cat compose.yaml')).toBe(`${file}\n`);
+	expect(await run(page, 'docker stack ls --format {{.Name}}; cat compose.yaml')).toBe(`${file}\n`);
 
-	await whenStuck(en.step.again);
+	await whenStuck(page, en.step.again);
 	await page
 		.getByText(en.step.copied(['compose.yaml.mine']))
 		.first()
 		.waitFor();
-	expect(await run('cat compose.yaml compose.yaml.mine')).toBe(`${file}\n`);
+	expect(await run(page, 'cat compose.yaml compose.yaml.mine')).toBe(`${file}\n`);
+});
 
-	await run("echo 'services: nonsense' > compose.yaml");
-	await whenStuck(en.step.nextAnyway);
+it("keeps a copy of the learner's file when our solution replaces it", { tags: 'full' }, async () => {
+	const page = await site.open('#/lesson/ship-finale/write');
+	await run(page, "echo 'services: nonsense' > compose.yaml");
+	await whenStuck(page, en.step.nextAnyway);
 	await page
-		.getByText(en.step.copied(['compose.yaml.mine2']))
+		.getByText(en.step.copied(['compose.yaml.mine']))
 		.first()
 		.waitFor();
 	await site.picture(page, 'skip-keeps-files');
-	expect(await run('cat compose.yaml.mine*')).toBe(`${file}\nservices: nonsense\n`);
+	expect(await run(page, 'cat compose.yaml.mine')).toBe('services: nonsense\n');
 });

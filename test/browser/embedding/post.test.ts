@@ -153,6 +153,9 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	// The "Run those first" prompt and the focus must survive when hydration renders the blocks again.
 	await navigate('', TAG + BLOCKS);
 	await expect.poll(() => hasFocus(page.getByRole('button', { name: 'Run those first' }))).toBe(true);
+	// The new blocks only get room for their buttons a moment later.
+	const gap = async (): Promise<number> => (await boxOf(button(1))).top - (await boxOf(page.locator('#scale'))).bottom;
+	await expect.poll(async () => Math.abs(await gap())).toBeLessThan(20);
 	const before = await boxOf(page.locator('#scale'));
 	await page.keyboard.press('Enter');
 	await expect.poll(() => status(1)).toBe('Ran on alpha');
