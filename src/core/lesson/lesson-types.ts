@@ -9,6 +9,7 @@ import type { KeptObject } from './incident/keep.ts';
 import type { TurnCondition } from './turn/turn.ts';
 import type { EraId } from '../era/era.ts';
 import type { Story } from '../view/moments/story.ts';
+import type { Subject } from '../view/subject.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
 import type { FileLocation } from '../world/file-inputs.ts';
 import type { VisitorsRequest } from '../world/outside/visitors-args.ts';
@@ -91,6 +92,8 @@ export interface Check {
 	that: string;
 	/** The shapes that the diagrams draw for this goal. */
 	draw?: GoalShape[];
+	/** The step's subject while this goal is open, if it has another order then. */
+	subject?: Subject;
 	/** An optional CEL condition. Programs and requests only count towards the goal if they ran while it was true. */
 	while?: string;
 	/** The first note whose `when` is true or missing is shown. */
@@ -214,6 +217,8 @@ export interface Step {
 	viewAfter?: DiagramName;
 	/** The UI elements to reveal in this step. */
 	show?: Showable[];
+	/** What the picture is about, as the heading names it or as the goals and cards imply. */
+	subject?: Subject;
 	/** The step's point, which the film shows over its result. One line of plain text, with code in backticks. */
 	caption?: string;
 	/** The captions of single actions, in the film's order. A step has either these or `caption`. */

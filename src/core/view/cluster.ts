@@ -1,5 +1,6 @@
 import { isAuxiliary, type RunningProgram, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic/classic.ts';
+import { nothingTouched, reduceActions, type ActionView } from './reducers/actions.ts';
 import { reduceEffects, type CommandEffects } from './reducers/command-effects.ts';
 import { reduceEarlyVisits } from './reducers/early-visits.ts';
 import { reduceFaults, noFaults, type FaultsView } from './reducers/faults.ts';
@@ -75,6 +76,10 @@ export class ClusterView {
 	readonly visitors = new Map<string, VisitorsView>();
 	readonly images = noImages();
 	readonly commands: CommandView[] = [];
+	/** The user's last action in this step. The object is replaced on every change. */
+	action: ActionView | undefined = undefined;
+	/** What the user's actions in this step were last about. */
+	touched = nothingTouched();
 	/** The state of classic (standalone) Swarm, if the cluster runs it. */
 	readonly classic = new ClassicView();
 	/** The machines on each side of a network partition. Empty if there's no partition. */
@@ -133,6 +138,7 @@ export class ClusterView {
 		this.version++;
 		if (event.type !== 'net.send' && event.type !== 'net.recv' && event.type !== 'raft.timer') this.changes++;
 		reduceEffects(this.commands, event);
+		reduceActions(this, event);
 		reduceImages(this.images, event);
 		reducePlacements(this.placements, event);
 		if (event.type === 'journey') reduceJourneys(this.journeys, event, this.commands);

@@ -2,6 +2,7 @@ import type { Component } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Moment, StillOf } from '../../../core/view/moments/story.ts';
+import type { Subject } from '../../../core/view/subject.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { diagramModule } from './diagram-table.ts';
 
@@ -34,8 +35,12 @@ export interface DiagramProps {
 	still?: StillOf<ClusterView> | undefined;
 	/** The moments of the current story that have only just happened, for the live diagram to point out. */
 	recent?: readonly Moment[] | undefined;
-	/** True while a prediction is open, whose answer the diagram mustn't explain. */
+	/** What to draw large. Without it, nothing is preferred. */
+	subject?: Subject | undefined;
+	/** True while a prediction is open. The diagram then shows its premises, but nothing that follows from them. */
 	isAsked?: boolean;
+	/** True until a puzzle's first attempt. The diagram then shows what fails, but not why. */
+	hidesDiagnosis?: boolean;
 	/** False on a page that shows no commands. */
 	hasTerminal?: boolean;
 	/** Subscribes to new batches of trace events, for animations. Returns a function that unsubscribes. */

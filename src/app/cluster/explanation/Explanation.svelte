@@ -6,12 +6,12 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { SeenEvent } from '../../../core/view/cluster.ts';
+	import { ageOf } from '../../../languages/narration/age.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { TwoParts } from '../../../languages/narration/moment-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { ageOf } from './age.ts';
 	import { explainerFor } from './event-explainer.ts';
 	import { WHY } from './lazy.ts';
 	import { momentsOf } from './moments.svelte.ts';

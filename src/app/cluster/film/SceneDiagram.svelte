@@ -32,6 +32,8 @@
 
 	// Derive each prop separately, so that a frame only updates what has changed.
 	let { cluster, diagram, now, still, machines, show, isAsked } = $derived(scene);
+	let subjectKey = $derived(JSON.stringify(scene.subject));
+	let subject = $derived(subjectKey ? untrack(() => scene.subject) : undefined);
 	let version = $derived(scene.cluster.version);
 	let source = $derived({ cluster, version });
 	let speed = $derived(scene.speed * rate);
@@ -75,6 +77,7 @@
 					log={show.includes('log')}
 					beliefs={show.includes('beliefs')}
 					{still}
+					{subject}
 					{isAsked}
 					{hasTerminal}
 					watch={() => ignore}

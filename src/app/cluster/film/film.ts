@@ -2,6 +2,7 @@
 import type { DiagramName, Showable } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Moment, StillOf } from '../../../core/view/moments/story.ts';
+import type { Subject } from '../../../core/view/subject.ts';
 import type { DiagramProps } from '../diagrams/diagram.ts';
 
 /** The rows of a film's terminal, which its commands and their output share. */
@@ -14,7 +15,7 @@ export interface Film {
 	events: readonly SeenEvent[];
 	stories: readonly FilmStory[];
 	/** A chapter can be without shots. */
-	chapters: readonly { id: string; title: string }[];
+	chapters: readonly { id: string; title: string; subject?: Subject | undefined }[];
 	shots: readonly Shot[];
 }
 
@@ -97,4 +98,6 @@ export interface Scene extends Pick<Shot, 'diagram' | 'caption'> {
 	skipped: string | undefined;
 	/** True while a question is open, whose answer the diagram mustn't explain. */
 	isAsked: boolean;
+	/** What the diagram draws large. */
+	subject?: Subject | undefined;
 }

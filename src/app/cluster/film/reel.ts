@@ -1,3 +1,4 @@
+import { subjectIn } from '../../../core/view/subject.ts';
 import { ClusterView } from '../../../core/view/cluster.ts';
 import { frameOf } from '../../../core/view/moments/frame.ts';
 import { reviveView } from '../../../core/view/revive.ts';
@@ -64,6 +65,7 @@ export class Reel {
 				return { machine, text, lines: shown?.lines ?? [] };
 			});
 		const latest = above.pop();
+		const subject = this.film.chapters[shot.chapter]?.subject;
 		return {
 			...picture,
 			machines: this.film.machines,
@@ -72,6 +74,7 @@ export class Reel {
 			caption,
 			skipped,
 			isAsked: hold !== undefined,
+			subject: subject && subjectIn(picture.cluster, subject),
 			command: latest && { ...latest, typed: Math.floor(latest.text.length * typedShare), above }
 		};
 	}

@@ -71,6 +71,8 @@
 
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
 	function onmenu(machine: string, mark: Element): void {
+		const service = mark.getAttribute('data-service');
+		if (service) session.selection.selectService(service);
 		if (onmachine && !mark.matches('[data-task], [data-menu]')) onmachine(machine);
 		else menu = { machine, mark };
 	}

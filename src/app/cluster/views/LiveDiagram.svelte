@@ -5,6 +5,7 @@
 	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
 	import { momentsOf } from '../explanation/moments.svelte.ts';
 	import { recentMoments } from '../explanation/recent-moments.ts';
+	import { isDiagnosisWithheld, subjectOfSession } from '../explanation/session-subject.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
@@ -41,6 +42,11 @@
 		return { moments: shown.story.moments, index: shown.index, frames: shown.frames };
 	});
 	let isAsked = $derived(workspace.step() !== undefined && lessonNav.guide.isAsked);
+	// The subject is worked out anew after every change, so only pass it on when it differs.
+	let present = $derived(subjectOfSession(session));
+	let subjectKey = $derived(JSON.stringify(present));
+	let subject = $derived(subjectKey === '' ? undefined : untrack(() => present));
+	let hidesDiagnosis = $derived(workspace.step() !== undefined && isDiagnosisWithheld(session));
 	let latest = $derived.by(() => {
 		// A manager's view only shows what that manager knows.
 		const isLive = name === 'replicas' && !session.selection.still && source.cluster.seenBy === '';
@@ -78,7 +84,9 @@
 		{beliefs}
 		{still}
 		{recent}
+		{subject}
 		{isAsked}
+		{hidesDiagnosis}
 		{watch}
 		{onpick}
 		{onmenu}

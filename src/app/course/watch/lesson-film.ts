@@ -27,7 +27,7 @@ export function lessonFilm(lesson: Lesson, footage: Footage, translateNote = (li
 	const studio: Studio = { lesson, narrator, translateNote, changes: events.filter(isVisibleChange), stories };
 	const cued = cuedSteps(steps, studio);
 	const uncut = cued.flatMap((one, chapter) => stepShots(one, studio).map((shot) => ({ ...shot, chapter })));
-	const chapters = cued.map(({ step: { id, title } }) => ({ id, title }));
+	const chapters = cued.map(({ step: { id, title, subject } }) => ({ id, title, subject }));
 	return { title: lesson.title, machines, events, stories, chapters, shots: withGaps(uncut, cued, studio) };
 }
 

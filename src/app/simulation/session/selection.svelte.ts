@@ -1,5 +1,6 @@
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
+import type { SelectedService } from '../../../core/view/subject.ts';
 import type { Mention, ClusterObject } from '../../xterm/mention.ts';
 import type { Facts } from './facts.svelte.ts';
 import { Headline, headlineAt } from './headline.ts';
@@ -18,6 +19,8 @@ export class Selection {
 	/** The event that the explanation line shows unless another one is pinned. */
 	latest = $state.raw<SeenEvent | undefined>();
 	pinned = $state.raw<SeenEvent | undefined>();
+	/** The service that the user last selected in a diagram. */
+	service = $state.raw<SelectedService | undefined>();
 	/** The selected viewpoint for the diagrams, if any. */
 	seenBy = $state.raw<Viewpoint | undefined>();
 	/** The items that are highlighted in the diagrams, by a hint or by hovering over their name. */
@@ -42,6 +45,11 @@ export class Selection {
 	pin(seq: number | undefined): void {
 		this.pinned = seq === undefined ? undefined : this.facts.past.find(seq);
 		this.isHoverPin = false;
+	}
+
+	/** Makes a service the picture's subject, until the user changes another one or goes on to the next step. */
+	selectService(name: string): void {
+		this.service = { name, after: this.facts.past.events.at(-1)?.seq ?? 0 };
 	}
 
 	/** Pins an event while the pointer hovers over its item. An urgent event unpins it. */
@@ -115,12 +123,13 @@ export class Selection {
 
 	/** Recomputes the headline after a switch to a new branch. */
 	adopt(): void {
+		this.service = undefined;
 		this.headline = headlineAt(this.facts.past.events);
 	}
 
 	reset(): void {
 		this.headline = new Headline();
-		this.highlights = this.seenBy = undefined;
+		this.highlights = this.seenBy = this.service = undefined;
 		this.followLatest();
 	}
 }

@@ -1,4 +1,5 @@
 import { createRng } from '../../sim/rng.ts';
+import type { Subject } from '../../view/subject.ts';
 import type { Lesson } from '../lesson-types.ts';
 
 /** Returns the original lesson of a variant. Other lessons are returned unchanged. */
@@ -87,9 +88,11 @@ function replacer(variants: readonly string[][], seed: number): <T>(data: T) => 
 	if (others.size === 0) return (data) => data;
 	const words = [...others.keys()].sort((a, b) => b.length - a.length).map((word) => word.replaceAll('.', '\\.'));
 	const pattern = new RegExp(`(?<![A-Za-z0-9])(?:${words.join('|')})(?![A-Za-z0-9])`, 'g');
+	const port = (value: number): number => Number(others.get(String(value)) ?? value);
 	const replace = (key: string, value: unknown): unknown => {
 		// Ports are stored as numbers, but must be substituted too.
-		if (key === 'port' && typeof value === 'number') return Number(others.get(String(value)) ?? value);
+		if (key === 'port' && typeof value === 'number') return port(value);
+		if (key === 'subject') return { ...(value as Subject), ports: (value as Subject).ports.map(port) };
 		if (typeof value !== 'string' || FIXED_KEYS.has(key)) return value;
 		return value.replace(pattern, (word) => others.get(word)!);
 	};

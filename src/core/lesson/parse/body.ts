@@ -1,5 +1,6 @@
 import { unknownWord } from '../lesson-error.ts';
 import { checksOf, SHOWABLE, type Action, type Lesson, type Showable, type Step } from '../lesson-types.ts';
+import { addSubjects, namedSubject } from './step-subject.ts';
 import { checkCaptions, storyIn } from './caption.ts';
 import { normalizeFenceName } from './fence-names.ts';
 import type { Definitions } from '../expressions/definitions.ts';
@@ -71,6 +72,7 @@ export class BodyParser {
 		inheritInvariants(this.lesson.steps, this.breaks, this.mistakes);
 		for (const step of this.lesson.steps.slice(isIncident ? 1 : 0)) this.complete(step);
 		for (const step of this.lesson.steps) if (!this.stepsWithErrors.has(step)) checkCaptions(step, this.mistakes);
+		addSubjects(this.lesson);
 	}
 
 	private openStep(head: string, line: number): void {
@@ -79,17 +81,21 @@ export class BodyParser {
 		else if (this.ids.has(id)) this.mistakes.report(line, `another step already has the ID \`${id}\`.`);
 		this.ids.add(id);
 		const rest = attributes
-			.replace(/#[a-z0-9-]+|\.(?:challenge|setup|side)\b|(?:breaks|covers|show|story|view|then|was)="[^"]*"/g, '')
+			.replace(
+				/#[a-z0-9-]+|\.(?:challenge|setup|side)\b|(?:breaks|covers|show|story|subject|view|then|was)="[^"]*"/g,
+				''
+			)
 			.trim();
 		if (rest)
 			this.mistakes.report(
 				line,
-				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, .side, breaks="…", covers="…", show="…", story="…", view="…", then="…", was="…".`
+				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, .side, breaks="…", covers="…", show="…", story="…", subject="…", view="…", then="…", was="…".`
 			);
 		const view = this.diagramIn(/view="([^"]*)"/, attributes, line);
 		const viewAfter = this.diagramIn(/then="([^"]*)"/, attributes, line);
 		const show = this.shownBy(attributes, line);
 		const story = storyIn(attributes, line, this.mistakes);
+		const subject = wordsOf('subject', attributes);
 		this.step = {
 			id: id || title,
 			was: this.formerIdsOf(attributes, line),
@@ -102,6 +108,7 @@ export class BodyParser {
 			...(viewAfter && { viewAfter }),
 			...(show.length > 0 && { show }),
 			...(story && { story }),
+			...(/\bsubject="/.test(attributes) && { subject: namedSubject(subject, this.lesson) }),
 			covers: wordsOf('covers', attributes),
 			blocks: [],
 			solutions: [],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ageOf } from '../../../../src/app/cluster/explanation/age.ts';
+import { ageOf } from '../../src/languages/narration/age.ts';
 
 it('says how long ago an event happened, unless it has only just happened', () => {
 	expect([-500, 9000, 27_000, 61_000, 7_300_000].map((ms) => ageOf(ms, 'en'))).toEqual([
