@@ -5,9 +5,8 @@ import { reduceEffects, type CommandEffects } from './reducers/command-effects.t
 import { reduceEarlyVisits } from './reducers/early-visits.ts';
 import { reduceFaults, noFaults, type FaultsView } from './reducers/faults.ts';
 import { reduceJourneys, noJourneys, type JourneysView } from './reducers/journeys.ts';
-import { reduceImages, noImages } from './reducers/images.ts';
+import { digestOn, reduceImages, noImages } from './reducers/images.ts';
 import { reduceLifelines, type Lifelines } from './reducers/lifelines.ts';
-import { imageName } from './text/names.ts';
 import { machineIn, newMachine, reduceBridge, type MachineView } from './reducers/machines.ts';
 import { markOf, type MarkKey } from './reducers/marks.ts';
 import { reduceMessages, type MessageView } from './reducers/messages.ts';
@@ -267,10 +266,7 @@ export class ClusterView {
 					const { id, name, image, state, exitCode, taskId, mounts } = event;
 					const facts = { id, name, image, state, exitCode, taskId, ...(mounts && { mounts }) };
 					machine.containers.set(id, { ...machine.containers.get(id), ...facts });
-					if (state === 'created')
-						machine.containers.get(id)!.digest = this.images.machines
-							.get(event.where)
-							?.find((one) => imageName(one) === image)?.digest;
+					if (state === 'created') machine.containers.get(id)!.digest = digestOn(this.images, event.where, image);
 					if (mounts) recordVolumeUser(machine, facts);
 				}
 				return;

@@ -38,7 +38,7 @@ export class Versions {
 		// Also collect versions from the tasks, because a real swarm may have tasks from before we connected.
 		const all = [...[...tasks].sort((a, b) => a.createdAt - b.createdAt), service];
 		const known = all.reduce((versions, one) => withVersion(versions, one), service.versions ?? []);
-		this.labels = new Map(known.map(({ key, label }) => [key, label]));
+		this.labels = new Map(known.map((version) => [version.key, labelAmong(version, known)]));
 		this.matter = tasks.some((task) => !this.isWanted(task) && (isUpdating(service) || task.image !== service.image));
 	}
 
@@ -56,6 +56,15 @@ export class Versions {
 	isWanted(task: TaskSummary): boolean {
 		return templateKey(task) === this.wantedKey && !this.toMove.has(task.id);
 	}
+}
+
+const partsOf = (image: string): string[] => shortImage(image).replace(/^.*\//m, '').split(':');
+
+/** Returns a version's label, or its image's name if no other version has that, because tags of different images say nothing. */
+function labelAmong({ image, label }: ServiceVersion, all: readonly ServiceVersion[]): string {
+	const [name = ''] = partsOf(image);
+	const isUnique = all.length > 1 && all.filter((other) => partsOf(other.image)[0] === name).length === 1;
+	return isUnique && name.length <= MAX_LABEL_LENGTH ? name : label;
 }
 
 type Template = Pick<TaskSummary, 'template' | 'image'>;
@@ -94,7 +103,6 @@ export function withVersion(
  * too long.
  */
 function nameOf(image: string, first: string): string {
-	const partsOf = (full: string): string[] => shortImage(full).replace(/^.*\//m, '').split(':');
 	const [name = '', tag = 'latest'] = partsOf(image);
 	const [firstName, firstTag = 'latest'] = partsOf(first);
 	// Shorten a full commit hash to seven characters, as Git does.

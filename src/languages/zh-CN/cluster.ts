@@ -16,6 +16,7 @@ import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
 import { rollout } from './cluster/rollout.ts';
 import { seenBy } from './cluster/seen-by.ts';
+import { symptoms } from './cluster/symptoms.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
@@ -44,6 +45,7 @@ export const cluster: ClusterTexts = {
 	broken: brokenText,
 	events,
 	moments,
+	symptoms,
 	because(text, reason) {
 		// A command comes before its result, unless it's so long that the result would be cut off.
 		const [, machine, command] = /^你在 (\S+) 上执行了 (.{1,32})$/.exec(reason) ?? [];

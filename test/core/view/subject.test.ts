@@ -64,7 +64,7 @@ describe('in a step about web', () => {
 		[[SCALE_API, 'docker service scale web=3'], { services: ['web'], ports: [8080, 8081] }],
 		[['docker service rm api'], { services: ['web'] }],
 		[['curl mgr1:9000'], { services: ['web'], ports: [9000, 8080, 8081] }],
-		[['fault kill api.1'], { services: ['api'] }]
+		[['fault kill task api.1'], { services: ['api'] }]
 	])('after %j, it is %j', (lines, subject) => expect(subjectOf(after(...lines))).toMatchObject(subject));
 
 	it('follows a selection, until the next change or step', () => {

@@ -6,6 +6,7 @@ import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { visitCounts } from '../../../src/core/view/reducers/visitors.ts';
 import { ingressView, type IngressRequest } from '../../../src/core/view/ingress/ingress.ts';
 import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
+import { NO_SUBJECT, type Subject } from '../../../src/core/view/subject.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { World } from '../../../src/core/world/world.ts';
 
@@ -25,14 +26,14 @@ export interface Screen {
 }
 
 /** Follows a world's events, and returns a function that reads what the page would currently show. */
-export function watchScreen({ sim, view }: World): () => Screen {
+export function watchScreen({ sim, view }: World, subject: () => Subject = () => NO_SUBJECT): () => Screen {
 	const past = new EventExplainer(sim.trace.retained);
 	const headline = new Headline();
 	const words = CLUSTER_TEXTS.en;
 	let taken = 0;
 	return () => {
 		for (; taken < past.events.length; taken++) headline.apply(past.events[taken]!, past);
-		const event = currentEvent(headline.event, view, past);
+		const event = currentEvent(headline.event, view, past, subject());
 		const told = event && past.explain(event, 'en');
 		const coming = [...view.visitors.values()].filter(({ everyMs }) => everyMs > 0);
 		const counts = visitCounts(coming);

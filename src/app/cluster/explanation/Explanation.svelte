@@ -9,14 +9,16 @@
 	import { ageOf } from '../../../languages/narration/age.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { TwoParts } from '../../../languages/narration/moment-text.ts';
+	import { symptomText } from '../../../languages/narration/symptom-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { explainerFor } from './event-explainer.ts';
 	import { WHY } from './lazy.ts';
 	import { momentsOf } from './moments.svelte.ts';
 	import MomentSteps from './MomentSteps.svelte';
 	import Sentence from './Sentence.svelte';
+	import { isDiagnosisWithheld } from './session-subject.ts';
 
 	interface Props {
 		session: Session;
@@ -45,7 +47,7 @@
 		skip,
 		children
 	}: Props = $props();
-	const settings = useSettings();
+	const { settings, workspace, lessonNav } = useApp();
 	let t = $derived(settings.t.explanation);
 	let texts = $derived(CLUSTER_TEXTS[settings.language]);
 	let moments = $derived(momentsOf(session));
@@ -65,12 +67,19 @@
 	);
 	let whyTexts = $derived(problems.length > 0 ? why?.DIAGNOSIS_TEXTS[settings.language].current?.diagnosis : undefined);
 
+	/** True while a reason would answer an open question or a puzzle. "Step through" still gives it, on request. */
+	let isReserved = $derived(
+		workspace.step() !== undefined && (lessonNav.guide.isAsked || isDiagnosisWithheld(session))
+	);
+
 	function withReason(event: SeenEvent): TwoParts {
 		const { text, causes } = explainerFor(session.facts.past).explain(event, settings.language);
+		const symptom = isReserved ? symptomText(event, settings.language) : undefined;
+		if (symptom) return [symptom, ''];
 		return causes[0] ? texts.because(text, causes[0].text) : [text, ''];
 	}
 
-	let said = $derived.by((): { parts: TwoParts; time: number } | undefined => {
+	let said = $derived.by((): { parts: TwoParts; time: number; isOngoing?: boolean } | undefined => {
 		const { facts, selection } = session;
 		const { language } = settings;
 		if (session.isCauseHidden) return undefined;
@@ -85,15 +94,17 @@
 		if (!news) return undefined;
 		const { event, headline } = news;
 		// Without moments to step through, the reason is the only explanation there is.
-		const parts = isOffered || headline.is !== 'event' ? moments.parts(headline, language) : withReason(headline.event);
-		return { parts, time: headline.is === 'event' ? headline.event.t : event.t };
+		const isTold = headline.is !== 'event' || (isOffered && !(isReserved && symptomText(headline.event, language)));
+		const parts = isTold ? moments.parts(headline, language) : withReason(headline.event);
+		const isOngoing =
+			event.type === 'scheduler.wait' || event.type === 'visit' || (event.type === 'journey' && event.count === 0);
+		return { parts, time: headline.is === 'event' ? headline.event.t : event.t, isOngoing };
 	});
 
-	/** How long ago a pinned event happened. Its sentence is in the present tense, and would pass for news. */
-	let age = $derived.by(() => {
-		const { pinned } = session.selection;
-		return pinned && !still && !hasTime ? ageOf(second * 1000 - pinned.t, settings.language) : undefined;
-	});
+	/** How long ago it happened, unless it's still going on. A sentence in the present tense would pass for news. */
+	let age = $derived(
+		said && !said.isOngoing && !still && !hasTime ? ageOf(second * 1000 - said.time, settings.language) : undefined
+	);
 
 	let line: HTMLElement;
 	/** True if the learner has opened the moments with the button, which is then replaced. */

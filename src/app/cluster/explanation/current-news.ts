@@ -1,6 +1,7 @@
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Statement, Story } from '../../../core/view/moments/story.ts';
 import type { Storyteller } from '../../../core/view/moments/storyteller.ts';
+import type { Subject } from '../../../core/view/subject.ts';
 import type { EventLog } from '../../simulation/session/event-log.ts';
 import { currentEvent, isOngoingProblem } from './current-event.ts';
 
@@ -18,9 +19,10 @@ export function currentNews(
 	latest: SeenEvent | undefined,
 	view: ClusterView,
 	past: EventLog,
-	teller: Storyteller | undefined
+	teller: Storyteller | undefined,
+	subject?: Subject
 ): News | undefined {
-	const event = currentEvent(latest, view, past);
+	const event = currentEvent(latest, view, past, subject);
 	if (!event) return undefined;
 	const story = teller?.storyOf(event, view);
 	// A failure matters more than the story's result, unless it's a lost node, which the story accounts for.

@@ -7,25 +7,33 @@ import type { TwoParts } from '../../../languages/narration/moment-text.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { currentNews, type News } from './current-news.ts';
 import { explainerFor } from './event-explainer.ts';
+import { subjectOfSession } from './session-subject.ts';
 
 /** Says what has just happened in a session, and steps through its moments. */
 export class Moments {
 	private teller: Storyteller | undefined;
-	private cached: { key: object; latest: SeenEvent | undefined; news: News | undefined } | undefined;
+	private cached: { key: object; selected: unknown; latest: SeenEvent | undefined; news: News | undefined } | undefined;
 
 	constructor(private readonly session: Session) {}
 
 	/** The main result of the last action at the displayed time, or a current failure. */
 	get news(): News | undefined {
 		const { facts, selection, isCauseHidden, phase, preview } = this.session;
-		const { latest } = selection;
+		const { latest, service: selected } = selection;
 		const key = facts.presentWith('all');
 		if (isCauseHidden || (phase === 'starting' && preview)) return undefined;
-		if (this.cached?.key === key && this.cached.latest === latest) return this.cached.news;
+		if (this.cached?.key === key && this.cached.latest === latest && this.cached.selected === selected)
+			return this.cached.news;
 		if (this.teller?.log !== facts.past) this.teller = new Storyteller(facts.past);
 		// Stories are only told in the present, because they're built from the whole trace.
-		const news = currentNews(latest, facts.cluster, facts.past, facts.pastView ? undefined : this.teller);
-		this.cached = { key, latest, news };
+		const news = currentNews(
+			latest,
+			facts.cluster,
+			facts.past,
+			facts.pastView ? undefined : this.teller,
+			subjectOfSession(this.session)
+		);
+		this.cached = { key, latest, selected, news };
 		return news;
 	}
 

@@ -91,7 +91,7 @@ function subjectOfDeed(deed: Deed, view: ClusterView): Partial<Subject> {
 			const machines = [...words, deed.leader ?? ''].filter((word) => view.machines.has(word));
 			return {
 				machines,
-				services: words[0] === 'kill' && machines.length === 0 ? words.slice(1).map(serviceOfTask) : []
+				services: deed.text.startsWith('kill task ') ? words.slice(2).map(serviceOfTask) : []
 			};
 		}
 		case 'service.change':

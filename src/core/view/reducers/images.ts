@@ -1,4 +1,5 @@
 import type { ImageName, TraceEvent } from '../../trace-events.ts';
+import { imageName } from '../text/names.ts';
 
 /** The images stored on each machine and in each registry. */
 export interface ImageFacts {
@@ -21,6 +22,10 @@ export const noImages = (): ImageFacts => ({
 	guarded: new Set(),
 	logins: new Map()
 });
+
+/** Returns the digest of an image on a machine, if it has one by that name. */
+export const digestOn = ({ machines }: ImageFacts, machine: string, image: string): string | undefined =>
+	machines.get(machine)?.find((one) => imageName(one) === image)?.digest;
 
 export function reduceImages({ machines, registries, outside, guarded, logins }: ImageFacts, event: TraceEvent): void {
 	if (event.type === 'image.list') machines.set(event.where, event.images);

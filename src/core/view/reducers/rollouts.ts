@@ -1,6 +1,7 @@
 import type { ServiceSummary } from '../../trace-events.ts';
 import type { ClusterView, SeenEvent } from '../cluster.ts';
 import { isEnded, isWanted } from '../task-states.ts';
+import { digestOn } from './images.ts';
 import {
 	append,
 	endTask,
@@ -81,7 +82,8 @@ export function reduceRollouts(rollouts: Rollouts, event: SeenEvent, before: Clu
 			if (!history) return;
 			history.container = event.id;
 			lives.set(event.id, history);
-			if (event.state === 'running') start(history, t);
+			if (event.state === 'created') history.digest = digestOn(before.images, event.where, event.image);
+			else if (event.state === 'running') start(history, t);
 			else if (event.state === 'exited') exit(history, t, event.exitCode);
 			else if (event.state === 'removed') endTask(history, t, hasStarted(history) ? 'stopped' : 'dropped');
 			return;

@@ -33,6 +33,8 @@ export interface TaskHistory {
 	task: TaskSummary;
 	machine: string;
 	container: string;
+	/** The digest that the task's image had on its node when the container was created. */
+	digest?: string | undefined;
 	/** The task's phases in order. Each lasts until the next one starts or the task ends. */
 	phases: { t: number; phase: TaskPhase }[];
 	ports: number;

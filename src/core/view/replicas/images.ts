@@ -138,18 +138,30 @@ const isOutdatedIn = (registry: readonly ImageName[], image: ImageName): boolean
 	registry.some((held) => imageName(held) === imageName(image) && held.digest !== image.digest);
 
 /**
- * Returns the image of each running task, excluding images from Docker Hub. If a task isn't pinned to a digest, as in
- * Docker 1.12, it has the one that its node had at the start.
+ * Splits a task's image into its parts, unless it's from Docker Hub.
+ * @param pulled the digest that the node had at the task's start. It counts if the task isn't pinned, as in Docker 1.12.
  */
+function imageOfTask(reference: string, pulled: string | undefined): ImageName | undefined {
+	const [, repository, tag = '', digest = pulled] =
+		/^(?!docker\.io)[^/.:]*[.:][^/]*\/([^:]+):([^@]+)(?:@(.+))?$/.exec(reference) ?? [];
+	return repository && digest ? { repository, tag, digest } : undefined;
+}
+
+/** Returns true if a task's tag now stands for another image in a registry. */
+export function hasOldImage({ images }: ClusterView, reference: string, pulled: string | undefined): boolean {
+	const image = imageOfTask(reference, pulled);
+	return (
+		!!image && [...images.registries.values(), ...images.outside.values()].some((held) => isOutdatedIn(held, image))
+	);
+}
+
+/** Returns the image of each running task, excluding images from Docker Hub. */
 function runningImages(view: ClusterView): (RegistryMark['behind'][number] & { task: string })[] {
 	const store = view.bestStore();
 	return [...view.machines.values()].flatMap(runningContainers).flatMap((container) => {
 		const task = store?.tasks.get(container.taskId);
-		const [, repository, tag = '', digest = container.digest] =
-			/^(?!docker\.io)[^/.:]*[.:][^/]*\/([^:]+):([^@]+)(?:@(.+))?$/.exec(task?.image ?? '') ?? [];
+		const image = task && imageOfTask(task.image, container.digest);
 		const service = task?.state === 'running' && store?.services.get(task.serviceId)?.name;
-		return repository && service && digest
-			? [{ task: container.taskId, service, image: { repository, tag, digest } }]
-			: [];
+		return image && service ? [{ task: container.taskId, service, image }] : [];
 	});
 }

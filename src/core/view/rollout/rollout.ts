@@ -16,6 +16,8 @@ import {
 	waitsOf,
 	type Episode
 } from './episodes.ts';
+import { hasOldImage } from '../replicas/images.ts';
+import type { Subject } from '../subject.ts';
 import { templateKey, Versions } from '../versions.ts';
 
 export interface RolloutViewModel {
@@ -93,10 +95,10 @@ export interface TaskBar {
 	/** True if the task doesn't have the version that's being rolled out. */
 	isOld: boolean;
 	/**
-	 * True if a later version is shown too. This decides the colour, so that a rollback doesn't swap the colours of the
-	 * update that it undoes.
+	 * Why the task is drawn in grey, if it is: the service wants another version by the end of the displayed range, or
+	 * the task's tag stands for a newer image by now.
 	 */
-	isEarlier: boolean;
+	outdated: 'version' | 'image' | undefined;
 	phases: { phase: Phase; from: number; to: number }[];
 	routed: { from: number; to: number }[];
 	checks: TaskHistory['checks'];
@@ -124,6 +126,8 @@ export interface VisitorsRow extends Pick<VisitLog, 'served' | 'failures'> {
 
 /** The learner's selection: a service name, and a time that selects one of its episodes. */
 export interface RolloutChoice {
+	/** The services to choose from if the learner hasn't selected one. */
+	subject?: Subject | undefined;
 	service?: string | undefined;
 	at?: number | undefined;
 }
@@ -172,7 +176,10 @@ export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoi
 			}
 		];
 	});
-	const chosen = all.find(({ service }) => service.name === choice.service) ?? mostRelevant(all, cluster.step.at);
+	const preferred = all.filter(({ service }) => choice.subject?.services.includes(service.name));
+	const chosen =
+		all.find(({ service }) => service.name === choice.service) ??
+		mostRelevant(preferred.length > 0 ? preferred : all, cluster.step.at);
 	const picked = chosen?.episodes.findLast(({ from }) => from <= (choice.at ?? now));
 	return {
 		isHidden: false,
@@ -216,7 +223,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const milestones = known.milestones.filter(({ t }) => t >= start && t <= to);
 	const aim = milestones[0]?.service;
 	const wanted = templateKey(aim ?? histories.at(-1)?.task ?? service);
-	const latest = latestVersion(service, all, [...histories.map(({ task }) => templateKey(task)), wanted]);
+	const wantedAtEnd = templateKey(milestones.at(-1)?.service ?? histories.at(-1)?.task ?? service);
 	const labelOf = labelsOf(service, histories);
 	const started = isServer(service, all) ? 'starting' : 'running';
 	const inView = <Span extends { from: number; to: number }>(spans: readonly Span[]): Span[] =>
@@ -236,7 +243,12 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 			machine: pending && task.slot > 0 ? '' : machine,
 			version: labelOf(history),
 			isOld: templateKey(task) !== wanted,
-			isEarlier: templateKey(task) !== latest,
+			outdated:
+				templateKey(task) !== wantedAtEnd
+					? 'version'
+					: hasOldImage(cluster, task.image, history.digest)
+						? 'image'
+						: undefined,
 			phases: clipped(
 				phases.map(({ t, phase }, i) => ({
 					phase: phase === 'started' ? started : phase,
@@ -315,13 +327,6 @@ function cutBy(failures: VisitLog['failures'], bars: readonly TaskBar[]): string
 		failures.filter(({ t, ms }) => ms > MOMENT_MS && Math.abs(t - end.t) < MOMENT_MS / 2).length;
 	const cutters = bars.filter(({ end }) => end && failedAt(end) > 0);
 	return cutters.reduce((sum, { end }) => sum + failedAt(end!), 0) > failures.length / 2 ? cutters[0]!.name : undefined;
-}
-
-/** Returns which of the `shown` versions the service got last. Going back to a version doesn't make it later. */
-function latestVersion(service: ServiceSummary, all: readonly TaskHistory[], shown: readonly string[]): string {
-	const ofTasks = all.toSorted((a, b) => createdAt(a) - createdAt(b)).map(({ task }) => templateKey(task));
-	const inOrder = new Set([...(service.versions ?? []).map(({ key }) => key), ...ofTasks, ...shown]);
-	return [...inOrder].findLast((key) => shown.includes(key))!;
 }
 
 function labelsOf(service: ServiceSummary, histories: readonly TaskHistory[]): (history: TaskHistory) => string {

@@ -30,9 +30,17 @@ it('marks the delay that the pause cut short, and not the one before it', () => 
 	);
 });
 
-it("keeps each version's colour in the rollback", () => {
-	const earlier = ({ rows }: Rollout): object =>
-		Object.fromEntries(rows.flatMap(({ bars }) => bars.map(({ version, isEarlier }) => [version, isEarlier])));
+it('greys the version that gets replaced, also in a rollback', () => {
+	const grey = ({ rows }: Rollout): string[] => [
+		...new Set(rows.flatMap(({ bars }) => bars.flatMap(({ version, outdated }) => (outdated ? version : []))))
+	];
 	expect(rolledBack.status).toBe('rollback_completed');
-	for (const rollout of [paused, rolledBack]) expect(earlier(rollout)).toEqual({ '2.2.32': true, '2.4.16': false });
+	expect([grey(paused), grey(rolledBack)]).toEqual([['2.2.32'], ['2.4.16']]);
+});
+
+it("labels versions by their images' names if those differ", () => {
+	const story = Story.swarm(1, 0).do('docker service create -d --name web traefik/whoami');
+	story.do('docker service update -d --image nginx:alpine web', 30);
+	const { rows } = rolloutView(story.world.view, story.world.sim.now).rollout!;
+	expect(rows[0]!.bars.map(({ version }) => version)).toEqual(['whoami', 'nginx']);
 });

@@ -4,6 +4,7 @@ import { visitorsOf } from '../../../../src/app/course/lesson/incident/debrief-d
 import { appView } from '../../../../src/core/view/app/app.ts';
 import { incidentView } from '../../../../src/core/view/perspectives/incident-view.ts';
 import { visitorsStrips } from '../../../../src/core/view/requests/visitors.ts';
+import { NO_SUBJECT } from '../../../../src/core/view/subject.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { Story } from '../../../core/view/story.ts';
 import { watchScreen } from '../../../lessons/checkers/screen.ts';
@@ -181,4 +182,30 @@ test('an election stays in the explanation line while the nodes report to the ne
 	console.log(`${afterElection.length} seconds after the election`);
 	expect(afterElection.length).toBeGreaterThan(15);
 	expect(afterElection.filter((line) => !/^mgr\d became leader|mgr1.* Down/.test(line))).toEqual([]);
+});
+
+test('the line is about the subject, says that a command was refused, and ends with its step', () => {
+	const story = Story.swarm(1, 1).do('docker service create -d --name web --constraint node.labels.a==b nginx');
+	const read = watchScreen(story.world, () => ({ ...NO_SUBJECT, services: ['web'] }));
+	story.do('docker service create -d --name api --constraint node.labels.c==d nginx', 20);
+	expect(read().line).not.toContain('api.1');
+	story.do('docker service update --replicas 2 --mount-rm /nowhere --secret-add nosuch web; docker node rm mgr1');
+	expect(read().line).toMatch(/failed on mgr1 with exit code 1/);
+	story.do('docker node update --label-add a=b wrk1', 20);
+	expect(read().line).toContain('web.1');
+	story.world.sim.trace.emit({ type: 'lesson.step', lesson: 'own', step: 'next', number: 2 });
+	expect(read().line).toBe('');
+});
+
+test("a task that returns to its own volume isn't said to have left its data behind", () => {
+	const story = Story.swarm(1, 1).do(
+		'docker service create -d --name db --constraint node.hostname==mgr1 --mount src=data,dst=/data redis redis-server --appendonly yes'
+	);
+	const read = watchScreen(story.world);
+	story.do('docker exec $(docker ps -q) redis-cli set a b');
+	story.do('docker service update -d --constraint-rm node.hostname==mgr1 --constraint-add node.hostname==wrk1 db', 30);
+	expect(read().event?.type).toBe('volume.empty');
+	story.do('fault power off wrk1', 40).do('fault power on wrk1', 60);
+	expect(story.world.sim.trace.retained.filter(({ type }) => type === 'volume.empty')).toHaveLength(2);
+	expect(read().event?.type).not.toBe('volume.empty');
 });

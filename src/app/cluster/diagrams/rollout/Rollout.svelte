@@ -16,13 +16,25 @@
 	import Visitors from '../rows/Visitors.svelte';
 	import RolloutDiagram from './RolloutDiagram.svelte';
 
-	let { source, now, speed, playing, form, narrow, language, onpick, onmenu, onlook, presentStep }: DiagramProps =
-		$props();
+	let {
+		source,
+		now,
+		speed,
+		playing,
+		form,
+		narrow,
+		language,
+		subject,
+		onpick,
+		onmenu,
+		onlook,
+		presentStep
+	}: DiagramProps = $props();
 	let texts = $derived(CLUSTER_TEXTS[language].rollout.choose);
 	let picked = $state.raw<RolloutChoice & { step: number }>();
 	let step = $derived(presentStep?.() ?? source.cluster.step.number);
 	/** The user's selection lasts until the next lesson step. After that, the service is selected automatically again. */
-	let choice = $derived<RolloutChoice>(picked && step <= picked.step ? picked : {});
+	let choice = $derived<RolloutChoice>({ ...(picked && step <= picked.step && picked), subject });
 	/**
 	 * Real ms between redraws while the simulation is playing. Redraws are throttled because each one changes every bar.
 	 */

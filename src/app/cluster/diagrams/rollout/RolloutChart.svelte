@@ -177,8 +177,8 @@
 					<CheckMark x={x + 11} {y} result={key} height={12} />
 				{:else}
 					<PhaseBox
-						phase={key === 'old' ? 'running' : key}
-						isOld={key === 'old'}
+						phase={key === 'version' || key === 'image' ? 'running' : key}
+						isOld={key === 'version' || key === 'image'}
 						span={[x, x + 17]}
 						{y}
 						height={10}

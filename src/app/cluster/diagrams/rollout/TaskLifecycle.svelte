@@ -33,7 +33,7 @@
 >
 	{#each place.brackets as bracket, i (i)}<WaitBracket {bracket} height={Math.min(8, height)} />{/each}
 	{#each place.phases as one, i (i)}
-		<PhaseBox phase={one.phase} span={one.span} isOld={bar.isEarlier} {y} {height} {patterns} />
+		<PhaseBox phase={one.phase} span={one.span} isOld={bar.outdated !== undefined} {y} {height} {patterns} />
 	{/each}
 	{#each place.routed as [from, to], i (i)}
 		<path class="routed" d="M{from} {y + height / 2 + line * 1.1}H{to}" stroke-width={line} />

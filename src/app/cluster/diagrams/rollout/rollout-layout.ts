@@ -263,9 +263,7 @@ export class RolloutLayout {
 			labels.put(wordings, inside([Math.max(pulled, x(wait.from)), x(to)]), y, 'quiet', true);
 		}
 		const isSolid = ({ phase }: (typeof phases)[number]): boolean => phase === 'listening' || phase === 'running';
-		if (
-			!phases.some((one) => isSolid(one) && labels.put(names, inside(one.span), y, bar.isEarlier ? 'ink' : 'inverse'))
-		)
+		if (!phases.some((one) => isSolid(one) && labels.put(names, inside(one.span), y, bar.outdated ? 'ink' : 'inverse')))
 			phases.some((one) => !isSolid(one) && labels.put(names, inside(one.span), y, 'ink', true));
 		const after = Math.max(span[1], ...brackets.map(({ to }) => to)) + 9;
 		for (const one of phases)
@@ -334,7 +332,7 @@ export class RolloutLayout {
 		for (const bar of this.rollout.rows.flatMap(({ bars }) => bars)) {
 			const { phases, checks, routed } = placeBar(bar, this.rollout, this.x, 0, 0, 0);
 			for (const { phase } of phases)
-				used.add(bar.isEarlier && (phase === 'listening' || phase === 'running') ? 'old' : phase);
+				used.add(bar.outdated && (phase === 'listening' || phase === 'running') ? bar.outdated : phase);
 			for (const { result } of checks) used.add(result);
 			if (routed.length > 0) used.add('routed');
 		}
