@@ -995,6 +995,8 @@ export type TraceEvent =
 			strategy: string;
 			/** All engines that the scheduler considered. */
 			nodes: string[];
+			/** What the scheduler knew about those nodes, in the same order. Memory is in bytes. */
+			known?: NotInJson<{ labels: Readonly<Record<string, string>>; usedMemory: number; totalMemory: number }[]>;
 			passes: {
 				/** True if this pass enforced soft constraints and affinities. */
 				soft: boolean;

@@ -1,9 +1,10 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { ClassicViewModel } from '../../core/view/classic/architecture.ts';
 import type { DiscoveryBackend, DiscoveryViewModel } from '../../core/view/classic/discovery.ts';
-import type { DecisionModel, ScheduleViewModel } from '../../core/view/classic/schedule.ts';
+import type { DecisionModel, DecisionRow, ScheduleViewModel } from '../../core/view/classic/schedule.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
 import { number } from '../../core/view/text/classic.ts';
+import { resourceText } from '../../core/view/text/findings.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** Builds the text alternative of classic Swarm's architecture diagram. */
@@ -80,16 +81,25 @@ export function scheduleText(model: ScheduleViewModel, language: Language): Text
 	return { sentence: decision ? texts.caption(decision) : ready || texts.empty.title, tables };
 }
 
+/** Says what a node had of what the container asks for: its labels and its reserved memory. */
+export function premisesText({ labels, memory }: DecisionRow, language: Language): string {
+	const { schedule, comma } = CLUSTER_TEXTS[language].classic;
+	const reserved =
+		memory && schedule.reserved(resourceText('memory', memory.reserved), resourceText('memory', memory.total));
+	return [...labels, ...(reserved ? [reserved] : [])].join(comma);
+}
+
 function decisionTable(decision: DecisionModel, language: Language): TextTable {
 	const { schedule: texts, colon } = CLUSTER_TEXTS[language].classic;
 	const { filters } = decision;
+	const premises = decision.rows.map((row) => premisesText(row, language));
 	return {
 		caption: `${decision.container || decision.image}${colon}${decision.asks.join(' ') || texts.asksNothing}`,
 		head: [texts.node, ...filters, `${texts.weight} (${decision.strategy})`, texts.rank],
-		rows: decision.rows.map(({ node, passed, weight, rank, isChosen }) => ({
+		rows: decision.rows.map(({ node, passed, weight, rank, isChosen }, row) => ({
 			key: node,
 			cells: [
-				isChosen ? `${node} ←` : node,
+				[node, premises[row], isChosen && '←'].filter(Boolean).join(' '),
 				...filters.map((_, i) => (i < passed ? texts.passed : i === passed ? texts.stopped : '')),
 				weight === undefined ? (passed === filters.length ? texts.noRoom : '') : number(weight),
 				rank === 0 ? '' : String(rank)

@@ -59,6 +59,7 @@ describe('the diagrams of classic Swarm', () => {
 		const { decision } = scheduleViewModel(classic);
 		expect(decision).toMatchObject({ container: 'fast', chosen: 'node-0', error: '', isSecondPass: false });
 		expect(decision?.asks).toEqual(['constraint:storage==ssd', 'port 80']);
+		expect(decision?.rows.map(({ labels }) => labels[0] === 'storage=ssd')).toEqual([true, false, false]);
 		expect(decision?.filters).toEqual(['health', 'port', 'containerslots', 'dependency', 'affinity', 'constraint']);
 		expect(decision?.rows.map(({ node, passed, rank, isChosen }) => [node, passed, rank, isChosen])).toEqual([
 			['node-0', 6, 1, true],

@@ -13,7 +13,7 @@
 	interface Props
 		extends
 			Pick<DiagramProps, 'machines' | 'now' | 'language'>,
-			Partial<Pick<DiagramProps, 'speed' | 'playing' | 'watch'>> {
+			Partial<Pick<DiagramProps, 'speed' | 'playing' | 'watch' | 'isAsked'>> {
 		figure: Figure;
 		/** For a live figure, pass a reactive getter such as `run.cluster` directly. A `$derived` would hide its mutations. */
 		cluster: DiagramProps['source']['cluster'];
@@ -32,6 +32,7 @@
 		asText = false,
 		speed = 1,
 		playing = false,
+		isAsked = false,
 		watch = () => ignore
 	}: Props = $props();
 	let source = $derived({ cluster });
@@ -57,11 +58,12 @@
 			images={figure.show.includes('images')}
 			log={figure.show.includes('log')}
 			beliefs={figure.show.includes('beliefs')}
+			{isAsked}
 			{watch}
 			onpick={ignore}
 			onmenu={ignore}
 		/>
-		{#if !asText && figure.results.length === 0 && (figure.view === 'ingress' || figure.view === 'app')}<RequestSentence
+		{#if !asText && !isAsked && figure.results.length === 0 && (figure.view === 'ingress' || figure.view === 'app')}<RequestSentence
 				{source}
 				{language}
 			/>{/if}

@@ -9,10 +9,12 @@
 		language: Language;
 		width: number;
 		playing?: boolean;
+		/** True while the figure waits for a class's guess. */
+		isAsked?: boolean;
 		asText?: boolean;
 	}
 
-	let { run, language, width, playing = false, asText = false }: Props = $props();
+	let { run, language, width, playing = false, isAsked = false, asText = false }: Props = $props();
 	// The module is already loaded, because `run` is an instance of a class that it exports.
 	const { Picture } = LIVE.loaded!;
 </script>
@@ -26,6 +28,7 @@
 		speed={run.speed}
 		watch={(watcher) => run.facts.watch(watcher)}
 		{playing}
+		{isAsked}
 		{language}
 		{width}
 		{asText}

@@ -58,7 +58,13 @@
 			use:drawn.observe
 		>
 			<svelte:boundary onerror={(error) => player.fail(String(error))}>
-				<RunPicture {run} language={player.language} {width} playing={player.state === 'playing' && player.isInView} />
+				<RunPicture
+					{run}
+					language={player.language}
+					{width}
+					isAsked={player.state === 'waiting'}
+					playing={player.state === 'playing' && player.isInView}
+				/>
 			</svelte:boundary>
 		</div>
 		{#if !player.isAtEnd && !player.isStarting}<div

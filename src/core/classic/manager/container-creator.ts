@@ -3,6 +3,8 @@ import type { ApiResponse } from '../../api/wire/http.ts';
 import { park, WaitQueue, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
 import type { NodeContainer, Requirements } from '../scheduler/node.ts';
+import { JsonOmitted } from '../../sim/json-omitted.ts';
+import type { SchedulerNode } from '../scheduler/node.ts';
 import type { Decision } from '../scheduler/scheduler.ts';
 import { sharesOf, sharesOfRc1 } from './arithmetic.ts';
 import { describeRequirements } from './describe-requirements.ts';
@@ -126,7 +128,7 @@ export class ContainerCreator {
 		const nodes = members.map((engine) => engine.node([...this.pending].filter((one) => one.engine === engine)));
 		const decision = scheduler.select(nodes, requirements, rng);
 		const engine = members.find(({ id }) => id === decision.ranked[0]?.id);
-		this.trace(decision, engine, {
+		this.trace(decision, nodes, engine, {
 			name,
 			image: config.Image ?? '',
 			request,
@@ -172,6 +174,7 @@ export class ContainerCreator {
 
 	private trace(
 		{ passes }: Decision,
+		nodes: readonly SchedulerNode[],
 		engine: ManagedEngine | undefined,
 		{ name, image, request, asks }: { name: string; image: string; request: number; asks: string[] }
 	): void {
@@ -186,6 +189,7 @@ export class ContainerCreator {
 			asks,
 			strategy: strategyName,
 			nodes: this.cluster.members().map((each) => each.name),
+			known: new JsonOmitted(nodes.map(({ labels, usedMemory, totalMemory }) => ({ labels, usedMemory, totalMemory }))),
 			passes: passes.map(({ soft, filters, ranking, error }) => ({
 				soft,
 				filters,

@@ -43,7 +43,7 @@ export interface ClassicManager {
 /** A scheduling decision: how a node was chosen for a container. */
 export type ClassicDecision = Pick<
 	Event<'classic.schedule'>,
-	'manager' | 'n' | 'container' | 'image' | 'asks' | 'strategy' | 'nodes' | 'passes' | 'node'
+	'manager' | 'n' | 'container' | 'image' | 'asks' | 'strategy' | 'nodes' | 'known' | 'passes' | 'node'
 > & { at: number; seq: number };
 
 /** A client's request to a classic Swarm manager. */
@@ -150,8 +150,21 @@ export class ClassicView {
 				return;
 			}
 			case 'classic.schedule': {
-				const { manager, n, container, image, asks, strategy, nodes, passes, node, t: at, seq } = event;
-				const decision = { manager, n, container, image, asks, strategy, nodes, passes, node, at, seq };
+				const { manager, n, container, image, asks, strategy, nodes, known, passes, node, t: at, seq } = event;
+				const decision = {
+					manager,
+					n,
+					container,
+					image,
+					asks,
+					strategy,
+					nodes,
+					...(known && { known }),
+					passes,
+					node,
+					at,
+					seq
+				};
 				this.decisions.push(decision);
 				this.decisionCount++;
 				if (this.decisions.length > MAX_DECISIONS) this.decisions.shift();

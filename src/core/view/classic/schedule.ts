@@ -30,6 +30,10 @@ export interface DecisionModel {
 
 export interface DecisionRow {
 	node: string;
+	/** The node's labels that the constraints read, such as 'storage=ssd'. */
+	labels: string[];
+	/** The memory that was reserved before this decision, in MiB. It's only set if the container reserves some. */
+	memory: { reserved: number; total: number } | undefined;
 	/** Number of filters that the node passed. */
 	passed: number;
 	/** The node's position in the ranking, starting at 1, or 0 if it wasn't ranked. */
@@ -40,6 +44,7 @@ export interface DecisionRow {
 }
 
 const LISTED = 12;
+const MIB = 2 ** 20;
 
 /** @param shown sequence number of the decision to show in detail; defaults to the latest */
 export function scheduleViewModel(
@@ -69,11 +74,19 @@ export function scheduleViewModel(
 
 function decisionModel(decision: ClassicDecision, number: number): DecisionModel {
 	const pass = decision.passes.at(-1) ?? { soft: true, filters: [], ranking: [], error: '' };
-	const rows = decision.nodes.map((node): DecisionRow => {
+	const keys = decision.asks.flatMap((ask) => /^constraint:([^=!]+)/.exec(ask)?.[1] ?? []);
+	const reservesMemory = decision.asks.some((ask) => ask.startsWith('-m '));
+	const rows = decision.nodes.map((node, i): DecisionRow => {
+		const known = decision.known?.value[i];
 		const place = pass.ranking.findIndex((ranked) => ranked.node === node);
 		const stoppedAt = pass.filters.findIndex(({ left }) => !left.includes(node));
 		return {
 			node,
+			labels: Object.entries(known?.labels ?? {}).flatMap(([key, value]) =>
+				keys.includes(key) ? `${key}=${value}` : []
+			),
+			memory:
+				known && reservesMemory ? { reserved: known.usedMemory / MIB, total: known.totalMemory / MIB } : undefined,
 			passed: stoppedAt < 0 ? pass.filters.length : stoppedAt,
 			rank: place + 1,
 			weight: pass.ranking[place]?.weight,

@@ -40,6 +40,8 @@ export interface ClassicTexts {
 		weight: string;
 		/** Shown instead of a score if the node doesn't have enough resources. */
 		noRoom: string;
+		/** Says how much of a node's memory is reserved. */
+		reserved(amount: string, total: string): string;
 		last: string;
 		none: string;
 		softGivenUp: string;

@@ -57,6 +57,7 @@ export const classic: ClassicTexts = {
 		stopped: 'ruled out',
 		weight: 'Score',
 		noRoom: 'out of resources',
+		reserved: (amount, total) => `${amount} of ${total} reserved`,
 		last: 'Decisions',
 		none: 'no node',
 		softGivenUp: 'No node met every requirement, so Swarm ignored the optional ones, marked with ~.',

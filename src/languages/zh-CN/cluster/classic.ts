@@ -53,6 +53,7 @@ export const classic: ClassicTexts = {
 		stopped: '被排除',
 		weight: '得分',
 		noRoom: '资源不足',
+		reserved: (amount, total) => `共 ${total}，已预留 ${amount}`,
 		last: '调度记录',
 		none: '没有节点',
 		softGivenUp: '没有节点满足所有要求，所以 Swarm 忽略了带 ~ 的可选要求。',

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { ScheduleViewModel } from '../../../../core/view/classic/schedule.ts';
-	import { scheduleText } from '../../../../languages/narration/classic-text.ts';
+	import { premisesText, scheduleText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
@@ -120,6 +120,7 @@
 						{layout}
 						filters={decision.filters}
 						label={texts.rowLabel(decision, row)}
+						premises={premisesText(row, language)}
 						seq={decision.seq}
 						{moves}
 						{peek}

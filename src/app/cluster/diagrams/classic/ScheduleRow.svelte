@@ -15,12 +15,14 @@
 		layout: ScheduleLayout;
 		filters: readonly string[];
 		label: string;
+		/** The node's labels and memory, as far as the container asks for them. */
+		premises: string;
 		seq: number;
 		moves: boolean;
 		peek: boolean;
 	}
 
-	let { row, layout, filters, label, seq, moves, peek }: Props = $props();
+	let { row, layout, filters, label, premises, seq, moves, peek }: Props = $props();
 	let y = $derived(layout.rows.get(row.node)!);
 	let through = $derived(row.passed === filters.length);
 	let weighed = $derived(through && row.rank > 0);
@@ -47,7 +49,7 @@
 	data-chosen={row.isChosen ? row.node : undefined}
 	data-seq={seq}
 	role="graphics-symbol"
-	aria-label={label}
+	aria-label={premises ? `${label} (${premises})` : label}
 >
 	<path
 		class="line"
@@ -59,6 +61,11 @@
 		])}
 		use:draw={{ moves, ms: TIMES.max }}
 	/>
+	{#if !peek}
+		<text class="premises" x={layout.start + 4} y={y - 12}
+			>{firstThatFits([premises], layout.score.x - layout.start - 8, 12)}</text
+		>
+	{/if}
 	{#each filters as filter, i (filter)}
 		{#if i < row.passed}
 			<g class="passed" transform="translate({layout.filters[i]} {y})"
@@ -180,6 +187,10 @@
 		fill: var(--ink);
 		font: 500 12px/1 var(--sans);
 		text-anchor: middle;
+	}
+
+	.premises {
+		text-anchor: start;
 	}
 
 	.name {

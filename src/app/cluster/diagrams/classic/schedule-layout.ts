@@ -60,7 +60,7 @@ export function scheduleLayout(
 		names.slice(nth).every((name, i) => (name + names[i]!) / 2 + 6 <= nth * column) &&
 		(nth > 1 || (names.at(-1) ?? 0) <= column + 16);
 	const heads = fitsEvery(1) ? 'level' : fitsEvery(2) ? 'staggered' : 'upright';
-	const top = peek ? 6 : { level: 30, staggered: 45, upright: 18 + Math.max(0, ...names) }[heads];
+	const top = peek ? 6 : { level: 36, staggered: 51, upright: 24 + Math.max(0, ...names) }[heads];
 	const rows = Math.max(1, decision.rows.length);
 	const pitch = Math.min(peek ? 26 : 48, Math.max(peek ? 16 : 34, (space.height - top - 8) / rows));
 	const y = (i: number): number => top + pitch * (i + 0.5);
@@ -72,7 +72,7 @@ export function scheduleLayout(
 		width,
 		height: Math.max(top + rows * pitch, requestY + requestHeight) + 8,
 		heads,
-		headY: top - 10,
+		headY: top - (peek ? 10 : 16),
 		bottom: y(rows - 1) + pitch / 2,
 		request:
 			requestWidth > 0
