@@ -1,6 +1,7 @@
 import { holds, snapshotFor } from '../../core/lesson/expressions/evaluate.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
+import { unknownWord } from '../../core/lesson/lesson-error.ts';
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { ActionResult } from '../../core/lesson/run/player.ts';
 import { failedCommands, failedRequest, falseParts, indented, taskErrors } from './explain.ts';
@@ -190,10 +191,27 @@ function playThrough(
 		const played = step.solutions[0] && solve(play, index, report);
 		report.problems.push(...missing());
 		if (!played) return;
+		report.warnings.push(...unknownSubjects(play, step));
 		expectations(step, played, lesson, report);
 		if (mutate) needlessCommands({ lesson, step, entry, played }, mutate, report);
 	});
 	return play.runner.state.steps.every(({ done }) => done);
+}
+
+/** Warns about the services in a heading's `subject` that have never existed. */
+function unknownSubjects({ lesson, world }: LessonPlay, { subject, isSubjectNamed, line }: Step): string[] {
+	const created = world.sim.trace.retained.flatMap((one) => (one.type === 'service.change' ? one.service.name : []));
+	return (isSubjectNamed ? subject!.services : [])
+		.filter((name) => !created.includes(name))
+		.map((name) =>
+			formatProblem(
+				lesson,
+				line,
+				unknownWord(`\`subject\` names \`${name}\`, but there's no such service or machine`, name, [
+					...new Set(created)
+				])
+			)
+		);
 }
 
 /** Runs the solution of the current step. */

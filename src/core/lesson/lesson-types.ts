@@ -219,6 +219,8 @@ export interface Step {
 	show?: Showable[];
 	/** What the picture is about, as the heading names it or as the goals and cards imply. */
 	subject?: Subject;
+	/** True if the heading names the subject. */
+	isSubjectNamed?: true;
 	/** The step's point, which the film shows over its result. One line of plain text, with code in backticks. */
 	caption?: string;
 	/** The captions of single actions, in the film's order. A step has either these or `caption`. */

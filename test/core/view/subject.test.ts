@@ -1,6 +1,7 @@
 // Tests what the picture is about: the step's subject, and how it follows the learner.
 import { describe, expect, it } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import { testLesson } from '../../../src/cli/lessons/test.ts';
 import type { Action } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { awaitsAttempt, stepSubject } from '../../../src/core/lesson/run/step-picture.ts';
@@ -40,6 +41,16 @@ it('comes from the goals and the cards, or from the heading, but never from a hi
 		{ services: ['web'], ports: [8080, 8081], machines: ['wrk1'] },
 		{ services: ['api'], ports: [80], machines: ['wrk1'] }
 	]);
+});
+
+it("`lesson test` warns about a name that isn't a service or a machine", () => {
+	const step = {
+		...lesson.steps[0]!,
+		subject: { ...NO_SUBJECT, services: ['wbe', 'api'] },
+		isSubjectNamed: true as const
+	};
+	const { warnings } = testLesson({ ...lesson, steps: [step] }, { seeds: 0 });
+	expect(warnings.filter((text) => text.includes('`subject`'))).toEqual([expect.stringContaining('`wbe`')]);
 });
 
 describe('in a step about web', () => {

@@ -108,7 +108,7 @@ export class BodyParser {
 			...(viewAfter && { viewAfter }),
 			...(show.length > 0 && { show }),
 			...(story && { story }),
-			...(/\bsubject="/.test(attributes) && { subject: namedSubject(subject, this.lesson) }),
+			...(/\bsubject="/.test(attributes) && { subject: namedSubject(subject, this.lesson), isSubjectNamed: true }),
 			covers: wordsOf('covers', attributes),
 			blocks: [],
 			solutions: [],
