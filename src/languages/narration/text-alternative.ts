@@ -1,19 +1,5 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { RaftViewModel } from '../../core/view/raft/raft.ts';
-import type { ReplicasViewModel, ServiceBand } from '../../core/view/replicas/replicas.ts';
-import type { Occasion } from '../../core/view/replicas/explained-task.ts';
-import { settingText } from '../../core/view/diagnosis/settings.ts';
-import { isWanted } from '../../core/view/task-states.ts';
-import {
-	applicationSentences,
-	containerTables,
-	countdownTables,
-	imageTables,
-	serviceTables,
-	verdictTables,
-	visitorTables,
-	volumeTables
-} from './replicas-details.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 import { scriptsOf } from './raft-script.ts';
 
@@ -135,85 +121,4 @@ function entryRows(view: RaftViewModel, states: Record<'committed' | 'open' | 'o
 	return [...rows.values()]
 		.sort((a, b) => b.index - a.index || b.term - a.term)
 		.map(({ key, cells, seq }) => ({ key, cells, seq }));
-}
-
-export function replicasText(view: ReplicasViewModel, language: Language, occasion: Occasion = {}): TextAlternative {
-	const texts = CLUSTER_TEXTS[language];
-	const { table } = texts.replicas;
-	const tasks = [...view.nodeRows.flatMap((nodeRow) => [...nodeRow.tasks, ...nodeRow.history]), ...view.waiting];
-	tasks.sort((a, b) => a.order - b.order || a.slot - b.slot || b.since - a.since || (a.id < b.id ? -1 : 1));
-	const tables: TextTable[] = [];
-	if (tasks.length > 0) {
-		tables.push({
-			caption: table.caption,
-			head: table.head,
-			rows: tasks.map((task) => ({
-				key: task.id,
-				cells: [
-					`${task.name}${task.version ? ` ${task.version}` : ''}`,
-					task.node,
-					`${texts.replicas.state[task.listed]}${task.health && ` (${texts.replicas.health[task.health]})`}`,
-					texts.replicas.state[task.desired],
-					task.state === 'missing' ? '' : texts.clock(task.since),
-					occasion.isAsked && task.state === 'pending' ? '' : texts.replicas.why(task)
-				],
-				seq: task.seq
-			}))
-		});
-	}
-	tables.push({
-		caption: table.nodes,
-		head: table.nodeHead,
-		rows: view.nodeRows.map(({ key, mark, side, labels, reservations }) => ({
-			key,
-			cells: [
-				mark.machine,
-				[
-					texts.machine.head(mark),
-					...(side < 0 ? [] : [texts.replicas.side(side)]),
-					...labels,
-					...(reservations ? [texts.replicas.free(reservations)] : [])
-				].join(texts.comma),
-				mark.address
-			],
-			seq: mark.seq
-		}))
-	});
-	const volumes = view.nodeRows.flatMap((nodeRow) => nodeRow.volumes);
-	tables.push(
-		...serviceTables(view, texts),
-		...containerTables(view, texts),
-		...imageTables(view, texts),
-		...volumeTables(volumes, texts),
-		...visitorTables(view, texts),
-		...countdownTables(view, occasion, texts)
-	);
-	return {
-		sentence: replicasSentence(view, language, occasion),
-		tables: [...verdictTables(view, occasion, texts), ...tables]
-	};
-}
-
-export function replicasSentence(view: ReplicasViewModel, language: Language, { isAsked }: Occasion = {}): string {
-	const texts = CLUSTER_TEXTS[language];
-	const volumes = view.nodeRows.flatMap((nodeRow) => nodeRow.volumes);
-	const nodes = view.nodeRows.filter(({ mark }) => mark.nodeId !== '');
-	const used = (band: ServiceBand): string[] =>
-		nodes
-			.filter((nodeRow) =>
-				nodeRow.tasks.some((task) => task.service === band.name && task.state === 'running' && isWanted(task))
-			)
-			.map(({ mark }) => mark.machine);
-	const marks = nodes.map(({ mark }) => mark);
-	const causes = view.services.flatMap((band) => [
-		...band.settings.map((setting) => `${band.name}${texts.comma}${settingText(setting)}${texts.stop}`),
-		...(band.fullNetwork ? [`${texts.replicas.full(band.fullNetwork)}${texts.stop}`] : []),
-		...(band.counted ? [texts.replicas.counted(band)] : [])
-	]);
-	const sentences = [
-		texts.replicas.sentence(view, used, marks),
-		...(isAsked ? [] : causes),
-		...applicationSentences(view, volumes, texts)
-	];
-	return sentences.join(texts.space);
 }

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { reviveView } from '../../../src/core/view/revive.ts';
-import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { showSwarm } from '../../../src/cli/connect/command.ts';
 import { connect } from '../../../src/cli/real/connect.ts';
 import { Lab } from '../../../src/cli/real/lab.ts';

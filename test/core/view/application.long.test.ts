@@ -8,7 +8,7 @@ import { explain } from '../../../src/languages/narration/explain.ts';
 import { MAX_TICKS } from '../../../src/core/view/reducers/visitors.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { byStack } from '../../../src/core/view/stacks.ts';
-import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';

@@ -4,7 +4,8 @@ import { ingressText, describeRequest } from '../../../src/languages/narration/i
 import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
-import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
+import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';

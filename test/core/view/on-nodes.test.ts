@@ -10,7 +10,7 @@ import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
-import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';

@@ -4,7 +4,7 @@ import { describeRequest } from '../../../src/languages/narration/ingress-text.t
 import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
-import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';

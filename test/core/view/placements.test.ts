@@ -4,7 +4,7 @@ import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { explainedTask } from '../../../src/core/view/replicas/explained-task.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
-import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { Story } from './story.ts';
 
 const CREATE = 'docker service create -d --name web';

@@ -9,7 +9,7 @@ import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { heartbeatLanes } from '../../../src/core/view/raft/heartbeats.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { settingText } from '../../../src/core/view/diagnosis/settings.ts';
-import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { Story } from './story.ts';
 

@@ -3,7 +3,8 @@ import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
-import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
+import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';

@@ -7,7 +7,7 @@ import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { reasonsOf } from '../../../src/core/view/diagnosis/reasons.ts';
 import { replicasView, type ServiceBand } from '../../../src/core/view/replicas/replicas.ts';
-import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 

@@ -7,7 +7,8 @@ import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { rolloutText } from '../../../src/languages/narration/rollout-text.ts';
 import { rolloutView } from '../../../src/core/view/rollout/rollout.ts';
-import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
+import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 

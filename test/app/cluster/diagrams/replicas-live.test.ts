@@ -7,7 +7,7 @@ import type { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { incidentView } from '../../../../src/core/view/perspectives/incident-view.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
-import { replicasText } from '../../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../../src/languages/narration/replicas-text.ts';
 import { Story } from '../../../core/view/story.ts';
 import { watchFrames } from '../explanation/frames.ts';
 import { watchNews } from '../explanation/news.ts';

@@ -5,7 +5,7 @@
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
 	import { lastDeadline } from '../../../../core/view/replicas/explained-task.ts';
 	import { replicasView, type ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
-	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
+	import { replicasText } from '../../../../languages/narration/replicas-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from '../shapes.ts';

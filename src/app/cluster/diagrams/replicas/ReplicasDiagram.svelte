@@ -7,7 +7,7 @@
 	import type { Moment } from '../../../../core/view/moments/story.ts';
 	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
-	import { replicasSentence } from '../../../../languages/narration/text-alternative.ts';
+	import { replicasSentence } from '../../../../languages/narration/replicas-text.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { inBatches } from '../frame/in-batches.svelte.ts';
