@@ -9,5 +9,5 @@ it('says how long ago an event happened, unless it has only just happened', () =
 		'1 minute ago',
 		'2 hours ago'
 	]);
-	expect(ageOf(200_000, 'zh-CN')).toBe('3分钟前');
+	expect(ageOf(200_000, 'zh-CN')).toBe('3 分钟前');
 });

@@ -13,7 +13,7 @@
 		<Machine
 			mark={{
 				shape: isManager ? 'manager' : 'worker',
-				condition: kind === 'down' ? 'down' : 'up',
+				condition: kind === 'down' ? 'off' : 'up',
 				leader: kind === 'leader'
 			}}
 			candidate={kind === 'candidate'}

@@ -41,6 +41,8 @@ export interface CommandView extends CommandEffects {
 	endedAt: number;
 	/** True if Docker was running on the machine when the command started. */
 	hadDocker: boolean;
+	/** True if a lesson's test or an incident's setup ran the command. */
+	isHistory?: true;
 	/** The programs that the command is waiting for, and since when. Undefined in its first second, and once it has ended. */
 	running?: { programs: RunningProgram[]; since: number };
 }
@@ -246,7 +248,8 @@ export class ClusterView {
 					at: event.t,
 					code: undefined,
 					endedAt: 0,
-					hadDocker: this.machine(event.where).daemon !== 'down'
+					hadDocker: this.machine(event.where).daemon !== 'down',
+					...(event.isHistory && { isHistory: true })
 				});
 				return;
 			case 'command.end': {

@@ -6,6 +6,10 @@ export interface MachineMark {
 	machine: string;
 	shape: 'manager' | 'worker';
 	leader: boolean;
+	/** True if the manager thinks that it leads, but can't reach a majority or has been replaced. */
+	isStranded?: true;
+	/** True if 'down' only means that the manager whose point of view this is has lost contact with the machine. */
+	isPresumed?: true;
 	condition: 'up' | 'down' | 'off' | 'paused' | 'locked';
 	/**
 	 * Why a running machine is out of contact with this swarm, or '' if it isn't or is already marked down:
@@ -55,6 +59,8 @@ export function markMachine(
 		machine: name,
 		shape: node ? node.role : machine?.isOutside ? 'worker' : shapeOf(name),
 		leader: isLeader && condition === 'up' && !(node && isFormer(view, name, node)),
+		...(condition === 'up' && isStranded(view, name) && !(node && isFormer(view, name, node)) && { isStranded: true }),
+		...(condition === 'down' && view.seenBy !== '' && view.seenBy !== name && { isPresumed: true }),
 		condition,
 		away: awayOf(view, name, node),
 		state: node?.state ?? 'none',
@@ -75,6 +81,23 @@ export function markMachine(
 		...(condition === 'up' && insteadOf(view, name)),
 		...faultsOf(view, name)
 	};
+}
+
+function isStranded(view: ClusterView, name: string): boolean {
+	const raft = view.rafts.get(name);
+	if (raft?.role !== 'leader' || view.seenBy !== '') return false;
+	if (view.leader() !== raft) return true;
+	const side = view.partition.find((machines) => machines.includes(name));
+	const isCut = (other: string): boolean =>
+		view.faults.links.some((link) => link.isCut && [link.a, link.b].sort().join() === [name, other].sort().join());
+	const reached = raft.voters.filter(
+		(other) =>
+			conditionOf(view, other) === 'up' &&
+			view.machines.get(other)?.swarm !== 'inactive' &&
+			(side?.includes(other) ?? true) &&
+			!isCut(other)
+	);
+	return raft.voters.length > 1 && reached.length <= raft.voters.length / 2;
 }
 
 /** Returns a machine's node if it's a member of this swarm, including while it reconnects after a restart. */

@@ -3,7 +3,7 @@ import { conditionOf } from './machine-mark.ts';
 
 /** The machines that can reach each other. */
 export interface Side {
-	/** The side's label in text versions. The diagrams' rows have side A at the top. */
+	/** The side's name in the diagrams, their text versions and questions. The diagrams' rows have side A at the top. */
 	letter: string;
 	machines: string[];
 	/** The swarm's members that are running. */
@@ -29,6 +29,19 @@ export function sidesOf(view: ClusterView): Side[] {
 			const letter = String.fromCharCode(65 + i);
 			return { letter, machines, members, managers: own, running, isMajority: running > managers.length / 2 };
 		});
+}
+
+/**
+ * Returns the index that `sidesOf` will give to one of several groups of machines, once a split has separated them.
+ * @param names all machines, in the cluster's order
+ */
+export function sideIndexOf(
+	group: readonly string[],
+	groups: readonly (readonly string[])[],
+	names: readonly string[]
+): number {
+	const rankOf = (side: readonly string[]): number => names.findIndex((name) => side.includes(name));
+	return groups.filter((other) => other.length > 0 && rankOf(other) < rankOf(group)).length;
 }
 
 /** Returns the running members on the side that has a majority of the managers, if any. */

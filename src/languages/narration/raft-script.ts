@@ -162,10 +162,10 @@ function addChange(
 		lines.push({ ...to, wordings: t.has, look: 'yes' });
 		messages.push({ from: to, to: result, look: 'yes' });
 	}
-	const { of, needed } = view.quorum;
-	if (isCommitted) lines.push({ ...result, wordings: t.counts(have, of), look: 'won' });
-	else if (isOpen || have >= needed) lines.push({ ...result, wordings: t.soFar(have, of), look: 'pending' });
-	else lines.push({ ...result, wordings: t.short(have, of), look: 'failed' });
+	const { needed } = view.quorum;
+	if (isCommitted) lines.push({ ...result, wordings: t.counts(have, needed), look: 'won' });
+	else if (isOpen || have >= needed) lines.push({ ...result, wordings: t.soFar(have, needed), look: 'pending' });
+	else lines.push({ ...result, wordings: t.short(have, needed), look: 'failed' });
 }
 
 /** Returns what one moment of a story shows. It's the exchange as far as it has got, or else the moment's own messages. */

@@ -23,7 +23,7 @@ export interface TextRow {
 	seq: number | undefined;
 }
 
-export function raftText(view: RaftViewModel, language: Language, now = 0): TextAlternative {
+export function raftText(view: RaftViewModel, language: Language, now = 0, isAsked = false): TextAlternative {
 	const texts = CLUSTER_TEXTS[language].raft;
 	const { table } = texts;
 	const tables: TextTable[] = [];
@@ -84,20 +84,22 @@ export function raftText(view: RaftViewModel, language: Language, now = 0): Text
 			}))
 		});
 	}
-	const said = scriptsOf(view, Math.max(view.now, now), CLUSTER_TEXTS[language]).flatMap(({ lines, seq }) =>
+	const scripts = isAsked ? [] : scriptsOf(view, Math.max(view.now, now), CLUSTER_TEXTS[language]);
+	const said = scripts.flatMap(({ lines, seq }) =>
 		lines.map(({ machine, column, wordings }) => ({
 			key: `said ${machine} ${column}`,
 			cells: [machine, wordings[0]!],
 			seq
 		}))
 	);
-	if (said.length > 0) tables.push({ caption: table.exchange, head: table.exchangeHead, rows: said });
-	return { sentence: raftSentence(view, language), tables };
+	// The exchange follows the managers, because the log is long.
+	if (said.length > 0) tables.splice(1, 0, { caption: table.exchange, head: table.exchangeHead, rows: said });
+	return { sentence: raftSentence(view, language, isAsked), tables };
 }
 
-export function raftSentence(view: RaftViewModel, language: Language): string {
+export function raftSentence(view: RaftViewModel, language: Language, isAsked = false): string {
 	const texts = CLUSTER_TEXTS[language].raft;
-	return texts.withLinks(texts.sentence(view), view);
+	return texts.withLinks(texts.sentence(view, isAsked), view);
 }
 
 const isLogKnown = (view: RaftViewModel, machine: string): boolean =>

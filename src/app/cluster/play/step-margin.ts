@@ -3,6 +3,7 @@ import { checksOf, type Prediction, type Step } from '../../../core/lesson/lesso
 import type { PredictionResult } from '../../../core/lesson/questions/prediction-result.ts';
 import type { StepState } from '../../../core/lesson/run/runner.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
+import { sideIndexOf } from '../../../core/view/sides.ts';
 import type { ClusterTexts } from '../../../languages/en/cluster.ts';
 import type { DrawnShape, Margin, Pointer } from '../diagrams/play/play.ts';
 
@@ -37,7 +38,13 @@ export function questionMargin({ question, guess, result }: Asked, cluster: Clus
 
 	function pointerOf(names: string[], index: number): Pointer | undefined {
 		const name = names.join(texts.comma);
-		if (guess === undefined) return { is: 'choice', index, name, label: at === 'side' ? t.side(index) : t.here };
+		if (guess === undefined)
+			return {
+				is: 'choice',
+				index,
+				name,
+				label: at === 'side' ? t.side(sideIndexOf(names, targets, [...cluster.machines.keys()])) : t.here
+			};
 		const [isGuess, isRight] = [index === guess, result?.came.includes(index)];
 		const found = result ? reasonFor(index, question, result, texts) : isGuess ? t.guess : [];
 		const wordings = at === 'replica' ? [...found.map((one) => t.about(name, one)), name] : found;

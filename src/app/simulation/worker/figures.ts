@@ -58,6 +58,22 @@ async function worldOf(recording: Recording): Promise<World> {
 	return world;
 }
 
+/**
+ * Returns events for the election timers that were started while the cluster was formed. The trace doesn't retain those,
+ * and a figure may stop the leader before its next heartbeat.
+ */
+function timersOf({ view, sim }: World): SeenEvent[] {
+	const stamp = { seq: sim.trace.retained.at(-1)?.seq ?? 0, t: sim.now, cause: 0 };
+	return [...view.rafts.values()]
+		.filter(({ role, timerMs }) => role === 'follower' && timerMs > 0)
+		.map(({ machine, timerFrom, timerMs }) => ({
+			type: 'raft.timer',
+			where: machine,
+			timeoutMs: timerFrom + timerMs - sim.now,
+			...stamp
+		}));
+}
+
 /** Runs `play` for one time slice, and returns true if it has finished. */
 async function slice(play: Play, { sim }: World): Promise<boolean> {
 	const started = performance.now();
@@ -84,7 +100,7 @@ export class Figures {
 		const cached = this.runs.get(id);
 		const run = cached?.run ?? new FigureRun(figure, setting, await worldOf(figureRecording(figure, setting)));
 		const { trace } = run.world.sim;
-		const state: RunState = cached ?? { run, events: [...trace.retained] };
+		const state: RunState = cached ?? { run, events: [...trace.retained, ...timersOf(run.world)] };
 		if (!cached) trace.listen((event) => void state.events.push(event));
 		const button = presses.at(-1);
 		state.lead = (function* () {

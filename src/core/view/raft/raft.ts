@@ -6,6 +6,8 @@ import type { MessageView } from '../reducers/messages.ts';
 import type { RaftState } from '../reducers/rafts.ts';
 import type { StoreView } from '../reducers/stores.ts';
 import { conditionOf, markMachine, memberNode, type MachineMark, type ShapeOf } from '../machine-mark.ts';
+import { isLed } from './leaders.ts';
+import { standingOf } from '../lifetime.ts';
 import { isWanted } from '../task-states.ts';
 import { isInRaft, sidesOf, type Side } from '../sides.ts';
 import { replicasView, type ReplicasViewModel } from '../replicas/replicas.ts';
@@ -28,7 +30,7 @@ export interface RaftViewModel {
 	term: number;
 	/** The machines with their tasks, for the rows. */
 	replicas: ReplicasViewModel;
-	/** The latest exchange on each side of the network, unless a fault has come after it. */
+	/** The latest exchange on each side of the network, until its lifetime is over. */
 	exchanges: Exchange[];
 	messages: MessageView[];
 	log: RaftLog;
@@ -60,7 +62,7 @@ export interface RaftManager {
 	votes: { granted: number; rejected: number; needed: number; of: number; isPast: boolean };
 	/** The candidate that this manager voted for in the current term, or ''. */
 	votedFor: string;
-	/** The election timer, or undefined if the manager is the leader or is stopped. */
+	/** The election timer, or undefined if the manager is the leader or is stopped, or if it isn't known. */
 	timer: { from: number; ms: number } | undefined;
 	/** True if the manager is running, is on the main side of any partition, and is in touch with that side's leader. */
 	reachable: boolean;
@@ -193,7 +195,11 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 			},
 			votedFor: raft?.votedFor ?? '',
 			timer:
-				raft && raft.timerMs > 0 && (role === 'follower' || role === 'candidate')
+				// The trace has no timer for a leader that has just stepped down.
+				raft &&
+				raft.timerMs > 0 &&
+				(raft.timerFrom >= raft.since || raft.leader !== '') &&
+				(role === 'follower' || role === 'candidate')
 					? { from: raft.timerFrom, ms: raft.timerMs }
 					: undefined,
 			reachable: runs(name) && role !== 'unknown' && side === main && !isApart(name),
@@ -267,11 +273,19 @@ function rowsIn(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 
 function exchangesIn(view: ClusterView, managers: readonly RaftManager[]): Exchange[] {
 	const bySide = new Map<number, Exchange>();
-	for (const { machine, role, side, votes } of managers) {
+	const isFaulty = view.faults.links.length > 0 || view.faults.loss.raft > 0;
+	for (const { machine, role, side, votes, term } of managers) {
 		const exchange = view.exchanges.latest.get(machine);
-		if (!exchange || role === 'stopped' || exchange.seq < view.lastFaultSeq) continue;
-		// An election among fewer managers would show the new ones as silent.
-		if (exchange.type === 'election' && votes.isPast) continue;
+		if (!exchange) continue;
+		let holds = role !== 'stopped' && exchange.seq >= view.lastFaultSeq;
+		let isProblem = exchange.type === 'change' && !exchange.isCommitted && role === 'leader';
+		if (exchange.type === 'election') {
+			// A candidate that's only waiting to reconnect to a working leader isn't the swarm's problem any more.
+			isProblem = role === 'candidate' && (!isLed({ managers }, side) || isFaulty);
+			// An election among fewer managers would show the new ones as silent.
+			holds &&= !votes.isPast && term === exchange.term && (exchange.isWon ? role === 'leader' : isProblem);
+		}
+		if (standingOf({ t: exchange.at, seq: exchange.seq }, view, view.now, { holds, isProblem }) === 'over') continue;
 		if (exchange.seq > (bySide.get(side)?.seq ?? 0)) bySide.set(side, exchange);
 	}
 	return [...bySide.values()];

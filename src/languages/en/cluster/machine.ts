@@ -10,11 +10,31 @@ export const machine = {
 	all: 'Machines',
 	/** Labels the line between the sides of a partition. */
 	split: 'Network split',
+	/** The same with the letters of the sides above and below it, longest first. */
+	sides: (above: string, below: string): string[] => [
+		`Network split: side ${above} ↑, side ${below} ↓`,
+		`Side ${above} ↑, side ${below} ↓`
+	],
+	/** Describes a leader without a majority, longest first. */
+	stranded: ['thinks it leads', 'leader?'],
+	/** Describes a running machine that the managers can't reach, longest first. */
+	cutOff: ['on, but cut off', 'cut off'],
+	/** The line that names the user's last action. */
+	action: {
+		justNow: 'Just now',
+		dated: (age: string, text: string): string => `${age}: ${text}`,
+		and: '. ',
+		more: (text: string): string => `${text}, and more`,
+		sent: (address: string): string => `You sent a request to ${address}`,
+		waits: (name: string): string => `Your command on ${name} is still waiting`,
+		awaitsLeader: (name: string): string => `You ran a command on ${name}, and it's still waiting for a leader`
+	},
 	notInSwarm: 'not in a swarm',
 	joining: 'trying to join',
 	/** Label for a stale node whose machine has rejoined with a new node ID. */
 	former: 'old entry',
-	condition: { up: '', down: 'down', off: 'no power', paused: 'paused', locked: 'locked' },
+	condition: { up: '', down: 'stopped', off: 'no power', paused: 'paused', locked: 'locked' },
+	conditionOf: (mark: MachineMark): string => (mark.isPresumed ? 'down' : machine.condition[mark.condition]),
 	away: { '': '', left: 'has left', cut: 'cut off', other: 'in another swarm', alone: 'in a swarm without managers' },
 	/** Label for a node whose failure the managers haven't detected yet. */
 	unnoticed: 'not noticed yet',
@@ -25,19 +45,20 @@ export const machine = {
 		return [machine.state(mark), ...(mark.troubles ?? []).map((trouble) => machine.broken[trouble])].join(', ');
 	},
 	state(mark: MachineMark): string {
-		const problem = machine.condition[mark.condition] || machine.away[mark.away];
+		const problem = machine.conditionOf(mark) || machine.away[mark.away];
 		if (mark.state === 'none') return problem || (mark.instead === 'joining' ? machine.joining : machine.notInSwarm);
 		// If the managers haven't detected a problem yet, show both the listed and the actual state.
 		if (isUnnoticed(mark)) return `${stateOf(mark)}, but ${problem}`;
 		const words = [stateOf(mark)];
-		if (mark.manager !== '') words.push(mark.manager);
+		if (mark.isStranded) words.push(machine.stranded[0]!);
+		else if (mark.manager !== '') words.push(mark.manager);
 		if (mark.availability !== 'active') words.push(mark.availability === 'drain' ? 'Drain' : 'Pause');
 		if (mark.instead) words.push(mark.instead === 'other' ? machine.away.other : machine.joining);
 		else if (mark.isFormer) words.push(machine.former);
 		return words.join(', ');
 	},
 	label(mark: MachineMark): string {
-		const condition = mark.state === 'down' && mark.condition !== 'down' ? machine.condition[mark.condition] : '';
+		const condition = mark.state === 'down' && !mark.isPresumed ? machine.condition[mark.condition] : '';
 		const rest = isUnnoticed(mark) ? machine.unnoticed : condition;
 		return `${mark.machine}, ${machine.kind[mark.shape]}, ${machine.head(mark)}${rest && `, ${rest}`}`;
 	},

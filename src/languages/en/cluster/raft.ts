@@ -2,6 +2,7 @@ import type { ArrowKind, TagKind } from '../../../core/view/moments/story.ts';
 import type { Answer } from '../../../core/view/reducers/exchanges.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ManagerSummary, Quorum, RaftManager, RaftViewModel } from '../../../core/view/raft/raft.ts';
+import { isLed, isStranded } from '../../../core/view/raft/leaders.ts';
 import type { LinkFault } from '../../../core/view/reducers/faults.ts';
 import type { Side } from '../../../core/view/sides.ts';
 import { THIN_SPACE } from '../../../core/view/text/common.ts';
@@ -21,10 +22,11 @@ export const raft = {
 	outsider: (mark: MachineMark): string => (mark.condition === 'down' ? 'Docker is stopped' : machine.head(mark)),
 	role: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', stopped: 'Down', unknown: 'Unknown' },
 	roleOf(manager: RaftManager): string {
-		const { condition } = manager.mark;
+		const { condition, isStranded, isPresumed } = manager.mark;
+		if (isStranded) return 'Thinks it leads';
 		return condition === 'up'
 			? raft.role[manager.role]
-			: { off: 'No power', paused: 'Paused', locked: 'Locked', down: 'Down' }[condition];
+			: { off: 'No power', paused: 'Paused', locked: 'Locked', down: isPresumed ? 'Down' : 'Stopped' }[condition];
 	},
 	/** Returns the words below a manager's name, longest first. */
 	subtitles({ role, term }: Pick<RaftManager, 'role' | 'term'>): string[] {
@@ -46,8 +48,8 @@ export const raft = {
 				return '';
 		}
 	},
-	label(manager: RaftManager): string {
-		const sub = raft.sub(manager);
+	label(manager: RaftManager, isAsked = false): string {
+		const sub = manager.mark.isStranded || (isAsked && manager.role === 'candidate') ? '' : raft.sub(manager);
 		const term = manager.role === 'unknown' ? '' : `, term ${manager.term}`;
 		return `${manager.machine}, ${raft.roleOf(manager)}${sub ? `${manager.role === 'follower' ? '' : ','} ${sub}` : ''}${term}`;
 	},
@@ -79,6 +81,10 @@ export const raft = {
 	/** The panel's texts. A list has one wording for a wide panel, and one for a narrow one. */
 	panel: {
 		needs: ({ needed, of }: Quorum): string => `Quorum: needs ${needed} of ${of}`,
+		/** These three say who's there while a question is open. */
+		count: ({ of }: Quorum): string => count(of, 'manager'),
+		running: (managers: number): string => `${managers} running`,
+		onSide: ({ letter, running }: Side): string => `Side ${letter}: ${running} running`,
 		meaning: ({ needed, of }: Quorum): string =>
 			of === 1
 				? 'Every change needs the only manager.'
@@ -88,8 +94,8 @@ export const raft = {
 			if (!hasLeader) return [`${reachable} running, but no leader yet`, 'No leader yet'];
 			return [of === 1 ? 'That manager is running' : `${reachable} reachable: enough`, `Has ${reachable}: enough`];
 		},
-		side({ running, managers, isMajority }: Side, index: number, sides: number, hasLeader: boolean): string[] {
-			const place = index === 0 ? 'Above' : index === sides - 1 ? 'Below' : 'Between';
+		side({ letter, running, managers, isMajority }: Side, hasLeader: boolean): string[] {
+			const place = `Side ${letter}`;
 			if (managers.length === 0) return [`${place}: no managers`];
 			const who = `${place}: ${count(running, 'manager')}`;
 			if (!isMajority) return [`${who}, too few for changes`, `${place}: ${running}, too few`];
@@ -102,6 +108,8 @@ export const raft = {
 	timer: {
 		heading: ['Election timer, now', 'Timer'],
 		sends: ['sends heartbeats', 'heartbeat'],
+		unheard: ['too few hear it', 'unheard'],
+		hasNoLeader: ['has no leader', 'no leader'],
 		hears: (leader: string): string[] => [`refilled by ${leader}`, 'refilled'],
 		silent: (seconds?: number): string[] =>
 			seconds === undefined
@@ -118,12 +126,7 @@ export const raft = {
 		members: (machine: string, isJoin: boolean): string => `${machine} ${isJoin ? 'joins' : 'leaves'} the managers`,
 		several: ['What last happened on each side', 'On each side'],
 		repaired: 'Network repaired',
-		ago: (ms: number): string =>
-			ms < 2000
-				? 'just now'
-				: ms < 120_000
-					? `${secondsText(Math.floor(ms / 1000))} ago`
-					: `${Math.floor(ms / 60_000)} min ago`,
+		justNow: 'just now',
 		quiet: ['Nothing to decide, so it only sends heartbeats', 'Nothing to decide'],
 		stopped: ['It was the leader, but its heartbeats have stopped', 'Its heartbeats have stopped', 'Was the leader'],
 		cutOff: ["Its heartbeats don't get across the split", "Heartbeats don't cross"],
@@ -166,19 +169,18 @@ export const raft = {
 		store: ['Stores the change', 'Stores it', 'Stores'],
 		onItsWay: ['On its way', 'On its way', '…'],
 		has: ['Has it too', 'Has it', 'Has it'],
-		counts: (have: number, of: number): string[] => [
-			of > 1 ? `${have} of ${of} have it: it counts` : 'It takes effect at once',
-			of > 1 ? `${have} of ${of}: it counts` : 'Takes effect',
-			'Done'
+		counts: (have: number, needed: number): string[] =>
+			needed > 1
+				? [`${have} have it, ${needed} needed: it counts`, 'Enough: it counts', 'Done']
+				: ['It takes effect at once', 'Takes effect', 'Done'],
+		soFar: (have: number, needed: number): string[] => [
+			`${have} so far, ${needed} needed: not yet`,
+			`${have} so far, needs ${needed}`,
+			'Waits'
 		],
-		soFar: (have: number, of: number): string[] => [
-			`${have} of ${of} so far: not yet`,
-			`${have} of ${of} so far`,
-			`${have}/${of}`
-		],
-		short: (have: number, of: number): string[] => [
-			`${have} of ${of}: it doesn't count`,
-			`${have} of ${of}: too few`,
+		short: (have: number, needed: number): string[] => [
+			`Only ${have}, ${needed} needed: it doesn't count`,
+			`Only ${have}: too few`,
 			'Too few'
 		],
 		/** Short forms of the messages and tags in a story. */
@@ -212,15 +214,19 @@ export const raft = {
 	): string =>
 		`${machine}, entry ${index}, term ${term}, ${label}, ${{ committed: 'committed', open: 'not committed yet', overwritten: 'overwritten' }[state]}`,
 	tolerate({ of, needed, reachable, tolerates, holds }: Quorum): string {
-		if (of === 1) return 'If you lose the only manager, you lose the swarm';
+		if (of === 1 && holds) return 'If you lose the only manager, you lose the swarm';
+		if (!holds) return `${count(needed - reachable, 'manager')} must come back`;
 		if (tolerates === 0) return `With ${of} managers, you can't lose any`;
-		if (!holds || reachable === of) return `With ${of} managers, you can lose ${tolerates}`;
+		if (reachable === of) return `With ${of} managers, you can lose ${tolerates}`;
 		const more = reachable - needed;
 		return more === 0 ? "You can't lose another one" : `You can lose ${more} more`;
 	},
 	heal: 'Repair the network',
-	sideSentence(side: Side): string {
+	sideSentence(side: Side, hasLeader: boolean, isAsked: boolean): string {
 		const who = `Side ${side.letter} (${list(side.machines)})`;
+		if (isAsked) return `${who} has ${count(side.running, 'running manager')}`;
+		if (side.isMajority && !hasLeader)
+			return `${who} has the majority, but can't change the swarm until it has elected a leader`;
 		if (side.isMajority) return `${who} has the majority, so it can still change the swarm`;
 		return side.managers.length === 0
 			? `${who} has no managers. Its tasks keep running, but nobody can manage them`
@@ -257,11 +263,12 @@ export const raft = {
 		}
 	},
 	/** Summarises the Raft diagram in a few sentences. */
-	sentence(view: RaftViewModel): string {
+	sentence(view: RaftViewModel, isAsked = false): string {
 		const { quorum, leader, term, seenBy, managers } = view;
 		if (managers.length === 0 && view.hadManagers) return `There are no managers. ${raft.gone}`;
 		if (managers.length === 0) return 'There are no managers. Run docker swarm init to create the first one.';
-		const who = leader === '' ? "there's no leader at the moment" : `${leader} is the leader in term ${term}`;
+		const leads = isStranded(view) ? "thinks it's" : 'is';
+		const who = leader === '' ? "there's no leader at the moment" : `${leader} ${leads} the leader in term ${term}`;
 		const first =
 			seenBy !== ''
 				? `As far as ${seenBy} knows, ${who}.`
@@ -269,10 +276,14 @@ export const raft = {
 					? "There's no leader at the moment."
 					: `${who}.`;
 		if (view.partition) {
-			const sides = view.partition.sides.map((side) => `${raft.sideSentence(side)}.`).join(' ');
+			const sides = view.partition.sides
+				.map((side, i) => `${raft.sideSentence(side, isLed(view, i), isAsked)}.`)
+				.join(' ');
 			return `${first} The network is split ${view.partition.sides.length === 2 ? 'in two' : `into ${view.partition.sides.length} parts`}. ${sides}`;
 		}
 		const lost = managers.filter(({ reachable }) => !reachable).map(({ machine }) => machine);
+		if (isAsked)
+			return `${first} The swarm has ${count(quorum.of, 'manager')}${lost.length > 0 ? `, and ${list(lost)} can't be reached` : ''}.`;
 		if (quorum.of === 1)
 			return `${first} ${lost.length === 0 ? `${managers[0]!.machine} is the swarm's only manager, so you can't change the swarm without it.` : "The only manager can't be reached, so the swarm can't be changed."}`;
 		if (!quorum.holds)

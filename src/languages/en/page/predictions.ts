@@ -4,6 +4,8 @@ export const predictions = {
 		before: 'What do you think will happen?',
 		skip: 'Skip',
 		notScored: "This isn't scored.",
+		/** Comes before the machines on one side of a split. */
+		side: (letter: string): string => `Side ${letter}: `,
 		orPoint: 'You can also answer in the diagram.',
 		/** `choices` is HTML, joined with `or`. */
 		tie: (choices: string): string => `It could have been ${choices}, so each of them counts as right.`,

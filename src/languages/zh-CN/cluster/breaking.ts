@@ -31,7 +31,7 @@ export const breaking: BreakingTexts = {
 			}
 		}
 	},
-	split: '把网络分成几部分…',
+	split: '制造网络分区…',
 	links: '连接：延迟、丢包…',
 	more: '端口、磁盘、时钟、镜像仓库',
 	linkWith: '选择另一端',
@@ -91,11 +91,11 @@ export const breaking: BreakingTexts = {
 	},
 	cutHint: '在图上画一条线，线两侧的机器会失去联系。',
 	cutNone: '线的两侧都要有机器。',
-	sides: '在这里断开网络？',
+	sides: '在这里制造网络分区？',
 	choose: '让哪些机器与其他机器断开？',
 	side: (letter) => `${letter} 侧`,
 	nobody: '没有机器',
-	doSplit: '断开网络',
+	doSplit: '制造分区',
 	cancel: '取消',
 	broken: '当前故障',
 	count: (n) => `${n} 处故障`,

@@ -23,7 +23,7 @@ export function brokenText(broken: ActiveFault): string {
 		case 'port':
 			return `${broken.machine} 的 ${broken.port} 端口被封锁`;
 		case 'partition':
-			return `网络已断开：${broken.sides.map((side) => side.join('、')).join(' | ')}`;
+			return `网络分区：${broken.sides.map((side) => side.join('、')).join(' | ')}`;
 		case 'link': {
 			const { a, b, delayMs, loss, isCut } = broken;
 			if (isCut) return `${a} 与 ${b} 无法相互通信`;

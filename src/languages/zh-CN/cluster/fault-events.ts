@@ -7,7 +7,7 @@ export function smallFault([verb, first = '', second = '']: readonly string[]): 
 		case 'cut':
 			return `你切断了 ${machinesOf(first).join(' 与 ')} 之间的连接`;
 		case 'heal':
-			if (first === 'partition') return '你重新连通了断开的网络';
+			if (first === 'partition') return '你修复了网络分区';
 			return first === '' ? undefined : `你修复了 ${machinesOf(first).join(' 与 ')} 之间的连接`;
 		case 'fill':
 			return `你占满了 ${second} 的磁盘`;

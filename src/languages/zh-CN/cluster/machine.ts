@@ -8,29 +8,43 @@ export const machine: ClusterTexts['machine'] = {
 	leader: ['管理节点，领导者', '领导者'],
 	all: '机器',
 	split: '网络分区',
+	sides: (above, below) => [`网络分区：${above} 侧 ↑，${below} 侧 ↓`, `${above} 侧 ↑，${below} 侧 ↓`],
+	stranded: ['自以为是领导者', '领导者？'],
+	cutOff: ['在运行，但失联', '失联'],
+	action: {
+		justNow: '刚才',
+		dated: (age, text) => `${age}：${text}`,
+		and: '；',
+		more: (text) => `${text}，还有其他操作`,
+		sent: (address) => `你向 ${address} 发送了请求`,
+		waits: (name) => `你在 ${name} 上执行的命令还在等待`,
+		awaitsLeader: (name) => `你在 ${name} 上执行了命令，它还在等待领导者`
+	},
 	notInSwarm: '不在集群中',
 	joining: '正在尝试加入',
 	former: '旧记录',
-	condition: { up: '', down: 'Docker 已停止', off: '断电', paused: '已暂停', locked: '已锁定' },
-	away: { '': '', left: '已离开集群', cut: '网络断开', other: '在另一个集群中', alone: '所在集群已没有管理节点' },
-	unnoticed: '集群还没有发现',
+	condition: { up: '', down: '已停止', off: '断电', paused: '已暂停', locked: '已锁定' },
+	conditionOf: (mark) => (mark.isPresumed ? '失联' : machine.condition[mark.condition]),
+	away: { '': '', left: '已离开集群', cut: '失联', other: '在另一个集群中', alone: '所在集群已没有管理节点' },
+	unnoticed: '集群里的状态还没有更新',
 	broken: { disk: '磁盘已满', clock: '时钟不准', port: '端口被封锁' },
 	head(mark: MachineMark): string {
 		return [machine.state(mark), ...(mark.troubles ?? []).map((trouble) => machine.broken[trouble])].join('，');
 	},
 	state(mark: MachineMark): string {
-		const problem = machine.condition[mark.condition] || machine.away[mark.away];
+		const problem = machine.conditionOf(mark) || machine.away[mark.away];
 		if (mark.state === 'none') return problem || (mark.instead === 'joining' ? machine.joining : machine.notInSwarm);
 		if (isUnnoticed(mark)) return `${stateOf(mark)}，但${problem}`;
 		const words = [stateOf(mark)];
-		if (mark.manager !== '') words.push(mark.manager);
+		if (mark.isStranded) words.push(machine.stranded[0]!);
+		else if (mark.manager !== '') words.push(mark.manager);
 		if (mark.availability !== 'active') words.push(mark.availability === 'drain' ? 'Drain' : 'Pause');
 		if (mark.instead) words.push(mark.instead === 'other' ? machine.away.other : machine.joining);
 		else if (mark.isFormer) words.push(machine.former);
 		return words.join('，');
 	},
 	label(mark: MachineMark): string {
-		const condition = mark.state === 'down' && mark.condition !== 'down' ? machine.condition[mark.condition] : '';
+		const condition = mark.state === 'down' && !mark.isPresumed ? machine.condition[mark.condition] : '';
 		const rest = isUnnoticed(mark) ? machine.unnoticed : condition;
 		return `${mark.machine}，${machine.kind[mark.shape]}，${machine.head(mark)}${rest && `，${rest}`}`;
 	},
@@ -48,7 +62,7 @@ export const machine: ClusterTexts['machine'] = {
 				paused: `${names}${all}已暂停`,
 				locked: `${names}${all}已锁定，需要解锁密钥`
 			}[condition];
-			return state === 'ready' ? `${what}，但集群还没有发现。` : `${what}。`;
+			return state === 'ready' ? `${what}，但集群里的状态还没有更新。` : `${what}。`;
 		}
 		if (state !== 'ready') return `${names}${all}被标记为 ${stateOf(marks[0]!)}。`;
 		if (availability === 'drain') return `${names}${all}处于 Drain 状态，不运行任何任务。`;

@@ -1,5 +1,6 @@
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ManagerSummary, Quorum, RaftManager, RaftViewModel } from '../../../core/view/raft/raft.ts';
+import { isLed, isStranded } from '../../../core/view/raft/leaders.ts';
 import type { Side } from '../../../core/view/sides.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { machine } from './machine.ts';
@@ -16,17 +17,18 @@ export const raft: ClusterTexts['raft'] = {
 	outsider: (mark: MachineMark): string => machine.head(mark),
 	role: { leader: '领导者', follower: '跟随者', candidate: '候选者', stopped: '已停止', unknown: '未知' },
 	roleOf(manager: RaftManager): string {
-		const { condition } = manager.mark;
+		const { condition, isStranded, isPresumed } = manager.mark;
+		if (isStranded) return '自以为是领导者';
 		return condition === 'up'
 			? raft.role[manager.role]
-			: { off: '断电', paused: '已暂停', locked: '已锁定', down: '已停止' }[condition];
+			: { off: '断电', paused: '已暂停', locked: '已锁定', down: isPresumed ? '失联' : '已停止' }[condition];
 	},
 	subtitles: ({ role, term }) => (term > 0 ? [`${raft.role[role]}，任期 ${term}`, raft.role[role]] : [raft.role[role]]),
 	sub(manager: RaftManager): string {
 		const { granted, needed, of, isPast } = manager.votes;
 		switch (manager.role) {
 			case 'leader':
-				return granted > 0 && !isPast ? `获得 ${granted}/${of} 票` : '';
+				return granted > 0 && !isPast ? `${of} 票中获得 ${granted} 票` : '';
 			case 'candidate':
 				return `需要 ${needed} 票，已得 ${granted} 票`;
 			case 'follower':
@@ -36,8 +38,8 @@ export const raft: ClusterTexts['raft'] = {
 				return '';
 		}
 	},
-	label(manager: RaftManager): string {
-		const sub = raft.sub(manager);
+	label(manager: RaftManager, isAsked = false): string {
+		const sub = manager.mark.isStranded || (isAsked && manager.role === 'candidate') ? '' : raft.sub(manager);
 		const term = manager.role === 'unknown' ? '' : `，任期 ${manager.term}`;
 		const role = manager.follows === '' ? [raft.roleOf(manager)] : [];
 		return [manager.machine, ...role, ...(sub ? [sub] : [])].join('，') + term;
@@ -58,27 +60,32 @@ export const raft: ClusterTexts['raft'] = {
 	tasks: '任务',
 	reconnecting: (managers) => `${list(managers)} 还没有重新连上领导者。`,
 	panel: {
-		needs: ({ needed, of }) => `法定人数：需要 ${needed}/${of}`,
+		needs: ({ needed, of }) => `法定人数：${of} 个中需要 ${needed} 个`,
+		count: ({ of }) => `共 ${of} 个管理节点`,
+		running: (managers) => `${managers} 个在运行`,
+		onSide: ({ letter, running }) => `${letter} 侧：${running} 个在运行`,
 		meaning: ({ needed, of }) =>
 			of === 1 ? '每项变更都要靠唯一的管理节点。' : `选举和变更都需要 ${needed} 个管理节点同意。`,
 		state({ reachable, needed, hasLeader, of }) {
-			if (reachable < needed) return [`只能联系到 ${reachable} 个，无法修改集群`, `只有 ${reachable} 个，无法变更`];
+			if (reachable < needed) return [`只有 ${reachable} 个在线，无法修改集群`, `${reachable} 个在线，未过半`];
 			if (!hasLeader) return [`${reachable} 个在运行，但还没有领导者`, '还没有领导者'];
-			return [of === 1 ? '它正在运行' : `能联系到 ${reachable} 个，够了`, `有 ${reachable} 个，够了`];
+			return [of === 1 ? '它正在运行' : `${reachable} 个在线，已过半`, `${reachable} 个在线，已过半`];
 		},
-		side({ running, managers, isMajority }, index, sides, hasLeader) {
-			const place = index === 0 ? '上方' : index === sides - 1 ? '下方' : '中间';
+		side({ letter, running, managers, isMajority }, hasLeader) {
+			const place = `${letter} 侧`;
 			if (managers.length === 0) return [`${place}：没有管理节点`];
 			const who = `${place}：${running} 个管理节点`;
-			if (!isMajority) return [`${who}，不够，无法修改集群`, `${place} ${running} 个，不够`];
+			if (!isMajority) return [`${who}，未过半，无法修改集群`, `${place} ${running} 个，未过半`];
 			return hasLeader
-				? [`${who}，可以修改集群`, `${place} ${running} 个，够了`]
+				? [`${who}，可以修改集群`, `${place} ${running} 个，已过半`]
 				: [`${who}，还没有领导者`, `${place}还没有领导者`];
 		}
 	},
 	timer: {
 		heading: ['当前的选举倒计时', '倒计时'],
 		sends: ['正在发送心跳', '发心跳'],
+		unheard: ['多数节点收不到心跳', '心跳不通'],
+		hasNoLeader: ['没有领导者', '无领导者'],
 		hears: (leader) => [`收到 ${leader} 的心跳`, '有心跳'],
 		silent: (seconds) =>
 			seconds === undefined ? ['收不到心跳'] : [`无心跳，还剩 ${seconds} 秒`, `剩 ${seconds} 秒`, `${seconds}秒`],
@@ -89,15 +96,14 @@ export const raft: ClusterTexts['raft'] = {
 		members: (machine, isJoin) => `${machine} ${isJoin ? '成为' : '不再是'}管理节点`,
 		several: ['两侧最近发生的事', '最近'],
 		repaired: '网络已恢复',
-		ago: (ms) =>
-			ms < 2000 ? '刚才' : ms < 120_000 ? `${Math.floor(ms / 1000)} 秒前` : `${Math.floor(ms / 60_000)} 分钟前`,
+		justNow: '刚才',
 		quiet: ['没有要决定的事，只发送心跳', '暂无变更'],
 		stopped: ['它原来是领导者，现在心跳停了', '它的心跳停了', '原领导者'],
 		cutOff: ['它的心跳到不了另一侧', '心跳过不去'],
 		single: ['唯一的管理节点，一切由它决定', '独自决定'],
 		timeout: (seconds) => [seconds ? `等了 ${seconds} 秒，超时` : '等待超时', '超时'],
 		ask: ['请投我一票', '请投我一票', '拉票'],
-		alone: ['投给自己', '投给自己', '自投'],
+		alone: ['投给自己', '投给自己', '投自己'],
 		answers: {
 			yes: ['同意'],
 			voted: ['拒绝，已投过票', '已投过票', '拒绝'],
@@ -107,7 +113,7 @@ export const raft: ClusterTexts['raft'] = {
 			no: ['拒绝']
 		},
 		follows: (leader) => [`同意，跟随 ${leader}`, '跟随', '跟随'],
-		counting: (votes, needed) => [`已得 ${votes} 票，需要 ${needed} 票`, `${votes}/${needed} 票`, `${votes}/${needed}`],
+		counting: (votes, needed) => [`已得 ${votes} 票，需要 ${needed} 票`, `${votes} 票，还不够`, `${votes} 票`],
 		majority: (votes) => [`加上自己共 ${votes} 票，过半数`, `${votes} 票，过半数`, '过半'],
 		won: (votes) => [votes > 1 ? `加上自己共 ${votes} 票，当选` : '1 票，当选', `${votes} 票，当选`, '当选'],
 		failed: (votes, needed) => [`只有 ${votes} 票，需要 ${needed} 票`, `${votes} 票，不够`, '不够'],
@@ -118,9 +124,10 @@ export const raft: ClusterTexts['raft'] = {
 		store: ['记下这项变更', '记下变更', '记下'],
 		onItsWay: ['还在路上', '还在路上', '…'],
 		has: ['也记下了', '也记下了', '记下'],
-		counts: (have, of) => [of > 1 ? `${have}/${of} 已记下，变更生效` : '变更生效', `${have}/${of}，生效`, '生效'],
-		soFar: (have, of) => [`目前 ${have}/${of} 已记下，尚未生效`, `目前 ${have}/${of}`, `${have}/${of}`],
-		short: (have, of) => [`只有 ${have}/${of} 记下，未生效`, `${have}/${of}，未生效`, '未生效'],
+		counts: (have, needed) =>
+			needed > 1 ? [`${have} 个已记下，过半，变更生效`, '已过半，生效', '生效'] : ['变更立即生效', '变更生效', '生效'],
+		soFar: (have, needed) => [`${have} 个已记下，需要 ${needed} 个`, '还没过半', '等待'],
+		short: (have, needed) => [`只有 ${have} 个记下，需要 ${needed} 个`, '未过半，未生效', '未生效'],
 		brief: { 'no answer': '在吗？', term: '新任期', log: '日志', entry: '记下', heartbeat: '心跳', 'vote?': '拉票' },
 		briefTags: { 'stepped down': '卸任', 'no majority': '不够', 'new manager': '已加入' },
 		anyone: '你们还在吗？'
@@ -142,15 +149,18 @@ export const raft: ClusterTexts['raft'] = {
 	): string =>
 		`${machine}，条目 ${index}，任期 ${term}，${label}，${{ committed: '已提交', open: '未提交', overwritten: '已被覆盖' }[state]}`,
 	tolerate({ of, needed, reachable, tolerates, holds }: Quorum): string {
-		if (of === 1) return '唯一的管理节点一旦丢失，集群也就没了';
+		if (of === 1 && holds) return '唯一的管理节点一旦丢失，集群也就没了';
+		if (!holds) return `还需要恢复 ${needed - reachable} 个管理节点`;
 		if (tolerates === 0) return `${of} 个管理节点都不能出故障`;
-		if (!holds || reachable === of) return `${of} 个管理节点中允许 ${tolerates} 个出故障`;
+		if (reachable === of) return `${of} 个管理节点中允许 ${tolerates} 个出故障`;
 		const more = reachable - needed;
 		return more === 0 ? '不能再有管理节点出故障' : `还允许 ${more} 个管理节点出故障`;
 	},
 	heal: '修复网络',
-	sideSentence(side: Side): string {
+	sideSentence(side: Side, hasLeader: boolean, isAsked: boolean): string {
 		const who = `${side.letter} 侧（${list(side.machines)}）`;
+		if (isAsked) return `${who}有 ${side.running} 个管理节点在运行`;
+		if (side.isMajority && !hasLeader) return `${who}是多数派，但选出领导者后才能修改集群`;
 		if (side.isMajority) return `${who}是多数派，仍然可以修改集群`;
 		return side.managers.length === 0
 			? `${who}没有管理节点：任务照常运行，但没有节点能管理它们`
@@ -183,20 +193,29 @@ export const raft: ClusterTexts['raft'] = {
 			];
 		}
 	},
-	sentence(view: RaftViewModel): string {
+	sentence(view: RaftViewModel, isAsked = false): string {
 		const { quorum, leader, term, seenBy, managers } = view;
 		if (managers.length === 0 && view.hadManagers) return `没有管理节点。${raft.gone}`;
 		if (managers.length === 0) return '没有管理节点。执行 docker swarm init 可以创建第一个管理节点。';
-		const who = leader === '' ? '目前没有领导者' : `任期 ${term} 的领导者是 ${leader}`;
+		const who =
+			leader === ''
+				? '目前没有领导者'
+				: isStranded(view)
+					? `${leader} 自以为是任期 ${term} 的领导者`
+					: `任期 ${term} 的领导者是 ${leader}`;
 		const first = seenBy === '' ? `${who}。` : `据 ${seenBy} 所知，${who}。`;
 		if (view.partition) {
-			const sides = view.partition.sides.map((side) => `${raft.sideSentence(side)}。`).join('');
-			return `${first}网络断开，集群分成了 ${view.partition.sides
+			const sides = view.partition.sides
+				.map((side, i) => `${raft.sideSentence(side, isLed(view, i), isAsked)}。`)
+				.join('');
+			return `${first}网络分区把集群分成了 ${view.partition.sides
 				.map(({ letter }) => letter)
 				.sort()
 				.join('、')} ${HAN[view.partition.sides.length] ?? view.partition.sides.length}侧。${sides}`;
 		}
 		const lost = managers.filter(({ reachable }) => !reachable).map(({ machine }) => machine);
+		if (isAsked)
+			return `${first}集群有 ${quorum.of} 个管理节点${lost.length > 0 ? `，无法联系到 ${list(lost)}` : ''}。`;
 		if (quorum.of === 1)
 			return `${first}${lost.length === 0 ? `${managers[0]!.machine} 是集群唯一的管理节点，没有它就无法修改集群。` : '无法联系到唯一的管理节点，所以无法修改集群。'}`;
 		if (!quorum.holds)

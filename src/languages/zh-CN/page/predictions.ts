@@ -6,6 +6,7 @@ export const predictions: Pick<PageTexts, 'predict' | 'quiz'> = {
 		before: '你觉得会发生什么？',
 		skip: '跳过',
 		notScored: '这道题不计分。',
+		side: (letter) => `${letter} 侧：`,
 		orPoint: '也可以直接在图中点选。',
 		tie: (choices) => `${choices} 都有可能，选哪个都算对。`,
 		kept: '你的预测',

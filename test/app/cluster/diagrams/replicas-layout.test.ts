@@ -100,8 +100,8 @@ it('has no words for what is usual, and is only as high as its content', () => {
 	const layout = layoutOf(spread(3, { web: 3 }), 880, 600);
 	expect(namesIn(layout)).toEqual(['web.1', 'web.2', 'web.3']);
 	expect(layout.rows.flatMap(({ labels }) => labels)).toEqual([]);
-	// Three rows of 46 px, with their gaps, margins and the line for headings.
-	expect(layout.height).toBeLessThanOrEqual(180);
+	// Three rows of 46 px, with their gaps, margins and the lines for headings and the last action.
+	expect(layout.height).toBeLessThanOrEqual(194);
 });
 
 it('puts new tasks after those that a node already has', () => {

@@ -87,7 +87,7 @@ it.each([
 			'mgr1: Stores the change',
 			'mgr2: Has it too',
 			'mgr3: Has it too',
-			'mgr1: 3 of 3 have it: it counts'
+			'mgr1: 3 have it, 2 needed: it counts'
 		]
 	],
 	['asked-follower', ['mgr2: Passes your command on', 'mgr1: Answers it']],
@@ -98,10 +98,13 @@ it.each([
 			'mgr1: Stores the change',
 			'mgr2: Has it too',
 			'wrk1: Has it too',
-			'mgr1: 3 of 3 have it: it counts'
+			'mgr1: 3 have it, 2 needed: it counts'
 		]
 	],
-	['bad-links', ['mgr1: Your command', 'mgr1: Stores the change', 'mgr2: On its way', 'mgr1: 1 of 3 so far: not yet']]
+	[
+		'bad-links',
+		['mgr1: Your command', 'mgr1: Stores the change', 'mgr2: On its way', 'mgr1: 1 so far, 2 needed: not yet']
+	]
 ])('tells the latest exchange of %s', (name, lines) => {
 	const cluster = clusters.get(name)!;
 	const scripts = scriptsOf(raftView(cluster, shapeOf), cluster.now, CLUSTER_TEXTS.en);
@@ -126,6 +129,6 @@ it('tells each side of a split on its own, and never lets a minority win', () =>
 		);
 	};
 	expect(resultsOf('even-split')).toEqual(['2 votes, but it needs 3', '2 votes, but it needs 3']);
-	expect(resultsOf('leader-cut-off')).toContain("1 of 3: it doesn't count");
+	expect(resultsOf('leader-cut-off')).toContain("Only 1, 2 needed: it doesn't count");
 	expect(resultsOf('seven-managers')).toEqual(['5 votes with its own: leader']);
 });

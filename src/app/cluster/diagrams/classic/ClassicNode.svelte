@@ -27,7 +27,7 @@
 	let peek = $derived(size === 'peek');
 	let look = $derived.by((): NodeStyle => {
 		if (node.state === 'Unhealthy') return 'failed';
-		if (node.condition !== 'up') return 'far';
+		if (node.condition !== 'up') return node.condition === 'off' ? 'off' : 'stopped';
 		return node.state === 'unknown' || node.state === 'Pending' ? 'apart' : 'usual';
 	});
 	let shown = $derived(node.name || texts.unnamed);

@@ -4,6 +4,7 @@
 	import type { TextAlternative } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { TEXT_VIEW } from '../lazy.ts';
+	import { useLastAction } from '../rows/last-action.svelte.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onpick'> {
@@ -13,11 +14,14 @@
 	}
 
 	let { form, narrow, onpick, textAlternative, drawn }: Props = $props();
+	const action = useLastAction();
+	const withAction = (text: TextAlternative): TextAlternative =>
+		action ? { ...text, sentence: action.after(text.sentence) } : text;
 </script>
 
 {#if form === 'text'}
 	{@const text = TEXT_VIEW.current}
-	{#if text}<text.default content={textAlternative()} onfocus={onpick} />{/if}
+	{#if text}<text.default content={withAction(textAlternative())} onfocus={onpick} />{/if}
 {:else}
 	{@render drawn(form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}
 {/if}

@@ -1,7 +1,7 @@
 <!--
 	@component The icon of a machine, centred on the origin: a hexagon for a manager, or a server for a worker. The
-	leader is filled and has a double outline. A cross means down, two bars mean paused, and a lightning badge means any
-	other fault.
+	leader is filled and has a double outline. One that only thinks it leads is hollow, with a question mark. A cross means
+	no power, a square stopped, and two bars paused. A broken link means out of reach, and a lightning badge any other fault.
 -->
 <script lang="ts">
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
@@ -10,26 +10,32 @@
 	import { machineOutline, serverDetails } from '../../../ui/icons/machine-shapes.ts';
 
 	interface Props {
-		mark: Pick<MachineMark, 'shape' | 'condition' | 'leader' | 'troubles'>;
+		mark: Pick<MachineMark, 'shape' | 'condition' | 'leader' | 'troubles' | 'isStranded' | 'isPresumed'>;
 		r: number;
 		/** True if the manager is a Raft candidate, which is drawn with a dashed outline. */
 		candidate?: boolean;
+		/** True if the machine is running, but the managers can't reach it. */
+		isCutOff?: boolean;
 		/** True to include a focus ring. */
 		ring?: boolean;
 	}
 
-	let { mark, r, candidate = false, ring = false }: Props = $props();
+	let { mark, r, candidate = false, isCutOff = false, ring = false }: Props = $props();
 	let side = $derived(2 * r - 2);
 	let outline = $derived(machineOutline(mark.shape, r));
-	let far = $derived(mark.condition === 'down' || mark.condition === 'off');
 	let cross = $derived(r > 20 ? 8 : r * 0.45);
 	let signY = $derived(r > 20 ? -r * 0.3 : 0);
 	let badge = $derived(Math.max(5, r * 0.22));
 </script>
 
-<g class="machine {mark.condition}" class:leader={mark.leader} class:candidate class:small={r <= 11}>
+<g
+	class="machine {mark.condition}"
+	class:leader={mark.leader && !mark.isStranded}
+	class:candidate
+	class:small={r <= 11}
+>
 	{#if mark.shape === 'manager'}
-		{#if mark.leader}<polygon class="second" points={hexagon(r + (r <= 11 ? 2.8 : 6))} />{/if}
+		{#if mark.leader || mark.isStranded}<polygon class="second" points={hexagon(r + (r <= 11 ? 2.8 : 6))} />{/if}
 		<path class="body" d={outline} />
 		{#if ring}<polygon class="ring" points={hexagon(r + 11)} />{/if}
 	{:else}
@@ -48,10 +54,18 @@
 				rx="5"
 			/>{/if}
 	{/if}
-	{#if far}
+	{#if mark.condition === 'off' || mark.isPresumed}
 		<path
 			class="sign"
 			d="M{-cross} {signY - cross}l{2 * cross} {2 * cross}M{cross} {signY - cross}l{-2 * cross} {2 * cross}"
+		/>
+	{:else if mark.condition === 'down'}
+		<rect class="stop" x={-cross * 0.8} y={signY - cross * 0.8} width={cross * 1.6} height={cross * 1.6} />
+	{:else if mark.isStranded}
+		<path
+			class="sign"
+			transform="translate(0 {signY}) scale({cross / 4})"
+			d="M-2.4-2a2.4 2.4 0 1 1 3.6 2C.4.5 0 .9 0 1.6M0 4v.2"
 		/>
 	{:else if mark.condition === 'paused'}
 		<path
@@ -64,6 +78,12 @@
 			transform="translate(0 {signY}) scale({Math.min(1, cross / 6)})"
 			d="M-1 0a3 3 0 1 1-6 0a3 3 0 1 1 6 0H7M4.5 0v3M7 0v3.5"
 		/>
+	{/if}
+	{#if isCutOff}
+		<g class="trouble cut" transform="translate({r * 0.8} {r * 0.7}) scale({Math.max(badge, r * 0.7) / 9})">
+			<circle r="9" />
+			<path d="M-2.6-2.6H-3.6a2.6 2.6 0 0 0 0 5.2h1M2.6-2.6h1a2.6 2.6 0 0 1 0 5.2h-1M1.2-5.4-1.2 5.4" />
+		</g>
 	{/if}
 	{#if mark.troubles}
 		<g class="trouble" transform="translate({r * 0.8} {-r * 0.8}) scale({badge / 9})">
@@ -113,12 +133,10 @@
 	.off .body {
 		fill: none;
 		stroke: var(--ink-3);
-		stroke-dasharray: 3 3;
 	}
 
-	.small.down .body,
-	.small.off .body {
-		stroke-dasharray: 2 1.6;
+	.stop {
+		fill: var(--ink-2);
 	}
 
 	.paused .body {
@@ -154,6 +172,13 @@
 
 	.trouble path {
 		fill: var(--bad-ink);
+	}
+
+	.cut path {
+		fill: none;
+		stroke: var(--bad-ink);
+		stroke-width: 1.7;
+		stroke-linecap: round;
 	}
 
 	.ring {

@@ -32,9 +32,14 @@
 		stroke-dasharray: 4 4;
 	}
 
-	.far {
-		fill: var(--sunk);
-		stroke-dasharray: 4 3;
+	.off {
+		fill: color-mix(in srgb, var(--ink-3) 16%, var(--sunk));
+		stroke: var(--ink-3);
+	}
+
+	.stopped {
+		fill: var(--paper);
+		stroke: var(--ink-3);
 	}
 
 	.failed {

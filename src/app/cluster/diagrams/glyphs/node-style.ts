@@ -1,13 +1,13 @@
-import { isUnnoticed, type MachineMark } from '../../../../core/view/machine-mark.ts';
+import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 
 /**
- * The style of a node's background. 'apart' is for machines outside the swarm, and 'far' is for nodes that are down or
- * unreachable. A split has its own line, so it doesn't change a running node's style.
+ * The style of a node's background. 'apart' is for machines outside the swarm, 'off' for those without power, and
+ * 'stopped' for those whose Docker isn't working. A machine that's only out of reach is alive, so it looks as usual.
  */
-export type NodeStyle = 'usual' | 'apart' | 'far' | 'failed';
+export type NodeStyle = 'usual' | 'apart' | 'off' | 'stopped' | 'failed';
 
-export function nodeStyle(mark: MachineMark): NodeStyle {
-	if (mark.state === 'none') return 'apart';
-	const isOnlyCut = mark.away === 'cut' && mark.condition === 'up';
-	return mark.state === 'down' || (isUnnoticed(mark) && !isOnlyCut) ? 'far' : 'usual';
+export function nodeStyle({ state, condition, away, isFormer, instead }: MachineMark): NodeStyle {
+	if (isFormer) return 'stopped';
+	if (condition !== 'up') return condition === 'off' ? 'off' : 'stopped';
+	return state === 'none' || away === 'left' || instead ? 'apart' : 'usual';
 }

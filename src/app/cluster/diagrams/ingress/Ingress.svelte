@@ -7,6 +7,7 @@
 	import { visitorsSecond } from '../../../../core/view/requests/redraw-key.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
+	import { provideLastAction } from '../rows/last-action.svelte.ts';
 	import { shapesOf } from '../shapes.ts';
 	import IngressDiagram from './IngressDiagram.svelte';
 
@@ -24,6 +25,7 @@
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
+	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked }));
 	/**
 	 * The request or port selected from the list. It's shown until the learner sends another request or starts another
 	 * lesson step.

@@ -83,11 +83,9 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const drawn = new Set(
 		stages.flatMap(({ stops }) => stops.map(({ task, machine, name }) => task?.id ?? machine + name))
 	);
-	const small = smallTasks(
-		frame,
-		(spare - GAP.text) * (stages.length > 0 ? SMALL_SHARE : 1),
-		({ id, node, name }) => !drawn.has(id) && !drawn.has(node + name)
-	);
+	const small = smallTasks(frame, (spare - GAP.text) * (stages.length > 0 ? SMALL_SHARE : 1), {
+		isShown: ({ id, node, name }) => !drawn.has(id) && !drawn.has(node + name)
+	});
 	if (small.width > 0) spare -= small.width + GAP.text;
 
 	const gap = Math.min(GAP.most, form.gap + Math.max(0, Math.floor(spare / Math.max(1, columns.length - 0.5))));

@@ -18,6 +18,7 @@
 			points={hexagon(7)}
 			data-reachable={manager.isReachable}
 		/>
+		{#if manager.isStopped}<path transform={translate(manager)} d="M-3-3 3 3M3-3-3 3" />{/if}
 	{/each}
 </g>
 
@@ -25,20 +26,18 @@
 	rect {
 		fill: var(--sunk);
 		stroke: var(--bad-ink);
-		stroke-dasharray: 4 3;
 	}
 
 	.led rect {
 		fill: color-mix(in srgb, var(--honey-soft) 45%, var(--panel));
 		stroke: var(--honey-ink);
-		stroke-dasharray: none;
 	}
 
-	polygon {
+	polygon,
+	path {
 		fill: none;
 		stroke: var(--ink-3);
 		stroke-width: 1.3;
-		stroke-dasharray: 2 1.6;
 	}
 
 	.reachable {

@@ -4,6 +4,7 @@
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
+	import { provideLastAction } from '../rows/last-action.svelte.ts';
 	import { shapesOf } from '../shapes.ts';
 	import RaftDiagram from './RaftDiagram.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
@@ -20,10 +21,13 @@
 		log = false,
 		beliefs = false,
 		still,
+		subject,
 		isAsked,
+		hidesDiagnosis,
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
+	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked }));
 	/** Maximum number of log entries shown in the drawing and in the text view. */
 	const SHOWN = { picture: 5, table: 50 } as const;
 	/** Index of the last visible log entry, or undefined to follow the end of the log. */
@@ -37,12 +41,19 @@
 	let moment = $derived(still?.moments[still.index]!.diagram === 'raft' && frames ? { ...still, frames } : undefined);
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => raftText(view, language, coarseTime(now, speed))}>
+<DrawingOrText
+	{form}
+	{narrow}
+	{onpick}
+	textAlternative={() => raftText(view, language, coarseTime(now, speed), isAsked)}
+>
 	{#snippet drawn(size)}
 		<RaftDiagram
 			view={moment ? moment.frames[moment.index]! : view}
 			still={moment}
+			{subject}
 			{isAsked}
+			{hidesDiagnosis}
 			{now}
 			{speed}
 			{playing}

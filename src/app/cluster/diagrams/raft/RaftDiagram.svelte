@@ -1,6 +1,7 @@
 <!-- @component Draws the quorum, and in the machines' rows each manager's role, its timer and the latest exchange. -->
 <script lang="ts">
 	import type { RaftManager, RaftViewModel } from '../../../../core/view/raft/raft.ts';
+	import type { Subject } from '../../../../core/view/subject.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { raftSentence } from '../../../../languages/narration/text-alternative.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
@@ -25,6 +26,8 @@
 		beliefs?: boolean;
 		/** True while a prediction is open, whose answer the diagram mustn't give away. */
 		isAsked?: boolean | undefined;
+		hidesDiagnosis?: boolean | undefined;
+		subject?: Subject | undefined;
 		/** Called when the user scrolls the log, with the last index to show, or undefined to follow the end of the log. */
 		onlog?: (to: number | undefined) => void;
 	}
@@ -45,6 +48,8 @@
 		beliefs = false,
 		still,
 		isAsked = false,
+		hidesDiagnosis = false,
+		subject,
 		onlog,
 		onfocus,
 		onmenu
@@ -59,21 +64,34 @@
 	/** The bars move ten times a second, which is less than a pixel at a time. */
 	let grain = $derived(100 * Math.max(speed, 0.1));
 	let barNow = $derived(moment || space.motion.reduced ? textNow : Math.floor(now / grain) * grain);
-	let layout = $derived(raftLayout(view, { ...space.box, texts, now: textNow, log, beliefs, isAsked, still }));
+	let layout = $derived(
+		raftLayout(view, {
+			...space.box,
+			texts,
+			language,
+			now: textNow,
+			log,
+			beliefs,
+			isAsked,
+			hidesDiagnosis,
+			subject,
+			still
+		})
+	);
 
 	const managerIn = ({ node: { mark } }: FrameRow): RaftManager | undefined =>
 		view.managers.find(({ machine }) => machine === mark.machine && !mark.isFormer);
 
 	function subtitlesFor(row: FrameRow, manager: RaftManager | undefined): Subtitle[] {
 		const usual = subtitlesOf(row.node, texts);
-		if (!manager || manager.role === 'stopped') return usual;
+		if (!manager || manager.role === 'stopped' || manager.mark.isStranded) return usual;
 		return [...t.subtitles(manager).map((text) => ({ text, isFault: false })), ...usual];
 	}
 
 	function labelOf(row: FrameRow, manager: RaftManager | undefined): string {
 		if (!manager) return texts.machine.label(row.node.mark);
-		const believed = beliefs && view.seenBy === '' ? beliefsOf(view, manager.machine, texts) : [];
-		return [t.label(manager), ...believed.map(({ wordings }) => wordings[0])].join(texts.comma);
+		const believed = beliefs && view.seenBy === '' ? beliefsOf(view, manager.machine, texts, isAsked) : [];
+		return [t.label(manager, isAsked), ...believed.map(({ wordings }) => wordings[0])].join(texts.comma);
 	}
 
 	function emphasisOf({ node: { mark } }: FrameRow): 'subject' | 'usual' {
@@ -86,7 +104,7 @@
 {:else}
 	<Rows
 		view="raft"
-		sentence={raftSentence(view, language)}
+		sentence={raftSentence(view, language, isAsked)}
 		{space}
 		frame={layout.frame}
 		height={layout.height}
@@ -95,7 +113,10 @@
 		{onfocus}
 		{onmenu}
 	>
-		<QuorumPanel panel={layout.panel} isLed={view.quorum.hasLeader && view.managers.length > 0} />
+		<QuorumPanel
+			panel={layout.panel}
+			isLed={view.quorum.hasLeader && (isAsked || view.quorum.holds) && view.managers.length > 0}
+		/>
 		{#each layout.frame.rows as row (row.key)}
 			{@const manager = managerIn(row)}
 			{@const { machine, isFormer, seq } = row.node.mark}

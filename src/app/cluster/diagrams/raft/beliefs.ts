@@ -18,7 +18,8 @@ const GAP = 12;
 export function beliefsOf(
 	{ beliefs }: RaftViewModel,
 	machine: string,
-	{ raft: { belief: t } }: ClusterTexts
+	{ raft: { belief: t } }: ClusterTexts,
+	isAsked = false
 ): Belief[] {
 	const own: ManagerSummary | undefined = beliefs.find((one) => one.machine === machine);
 	if (!own || own.role === 'stopped') return [];
@@ -27,7 +28,7 @@ export function beliefsOf(
 		{ wordings: t.leader(own), differs: differs.leader },
 		{ wordings: t.nodes(own), differs: differs.nodes },
 		...services.slice(0, MAX_SERVICES).map((service) => ({ wordings: t.service(service), differs: differs.services })),
-		{ wordings: t.change(own.can), differs: false }
+		...(isAsked ? [] : [{ wordings: t.change(own.can), differs: false }])
 	];
 }
 

@@ -1,9 +1,13 @@
 // Lays out the Raft diagram. From left to right, a manager's row has its role, its election timer, the latest exchange and
 // its tasks. The log and the managers' beliefs take the exchange's place as far as they need it.
+import { min } from 'd3';
+import type { Language } from '../../../../core/locale/languages.ts';
 import type { Moment, StillOf } from '../../../../core/view/moments/story.ts';
 import type { RaftViewModel } from '../../../../core/view/raft/raft.ts';
 import type { LinkFault } from '../../../../core/view/reducers/faults.ts';
+import type { Subject } from '../../../../core/view/subject.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import { ageOf } from '../../../../languages/narration/age.ts';
 import { scriptOfMoment, scriptsOf, type Script } from '../../../../languages/narration/raft-script.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
@@ -33,20 +37,25 @@ export interface RaftLayout extends Extent {
 
 export interface RaftOptions extends FrameOptions {
 	now: number;
+	/** The language of `texts`. */
+	language?: Language;
 	log?: boolean;
 	beliefs?: boolean;
 	/** True while a prediction is open. */
 	isAsked?: boolean;
+	/** True until a puzzle's first attempt. */
+	hidesDiagnosis?: boolean;
+	subject?: Subject | undefined;
 	still?: StillOf<RaftViewModel> | undefined;
 }
 
 const PAD = 8;
 const HEADING = sans(11.5);
-/** The widths of the timers and the tasks, in rows from a certain width. */
+/** The widths of the timers, the tasks and the machines' labels, in rows from a certain width. */
 const WIDTHS = [
-	{ from: 620, timers: 118, tasks: 80 },
-	{ from: 380, timers: 64, tasks: 32 },
-	{ from: 0, timers: 34, tasks: 17 }
+	{ from: 620, timers: 118, tasks: 96, labels: 80 },
+	{ from: 380, timers: 64, tasks: 36, labels: 60 },
+	{ from: 0, timers: 34, tasks: 17, labels: 0 }
 ];
 /** Beside the log, the exchange gets this width, if the log keeps at least as much. */
 const BESIDE_LOG = 190;
@@ -68,8 +77,9 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 	const { x: left, width: rowWidth } = frame.headings;
 	const isCrowded = hasLog || hasBeliefs;
 
-	const { timers: timerWidth, tasks: tasksRoom } = WIDTHS.find(({ from }) => rowWidth >= from * (isCrowded ? 1.5 : 1))!;
-	const tasks = smallTasks(frame, tasksRoom);
+	const widths = WIDTHS.find(({ from }) => rowWidth >= from * (isCrowded ? 1.5 : 1))!;
+	const { timers: timerWidth, tasks: tasksRoom } = widths;
+	const tasks = smallTasks(frame, tasksRoom, { subject: options.subject, forLabels: widths.labels });
 	// The exchange keeps its place when tasks come and go.
 	const right = left + rowWidth - Math.max(tasksRoom, tasks.width) - 2;
 	const timerStretch = { x: left + frame.head.width + PAD, width: timerWidth };
@@ -86,7 +96,10 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 	const log = hasLog ? logLayout(view, frame, logStretch, hasBeliefs ? NOTE_LINE + 1 : 0, texts) : undefined;
 
 	const tasksTitle = tasks.boxes.length > 0 && !hasLog && rowWidth >= 380 ? texts.raft.tasks : '';
-	const titleWidth = Math.max(tasks.width, widthIn(tasksTitle, HEADING));
+	const titleWidth = Math.max(
+		left + rowWidth - (min(tasks.boxes, (box) => box.x) ?? Infinity),
+		widthIn(tasksTitle, HEADING)
+	);
 	const tasksTitleAt = { x: left + rowWidth - titleWidth, width: titleWidth };
 	const titles = exchangeWidth > 0 ? titlesOf(shown, options) : hasLog ? [] : texts.raft.belief.heading;
 	const labels = headings(frame, [
@@ -94,22 +107,26 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 		[titles, hasLog ? stretch : { x, width: tasksTitleAt.x - x - PAD / 2 }],
 		[[tasksTitle], tasksTitleAt]
 	]);
+	const sideOf = (machine: string): number | undefined => rowOf(frame, machine)?.node.side;
+	// A message from another side ends at the split, so it leaves the row free.
 	const isSaid = (machine: string): boolean =>
-		shown.some(({ lines, messages }) =>
-			[...lines, ...messages.map(({ to }) => to)].some((one) => one.machine === machine)
+		shown.some(
+			({ lines, messages }) =>
+				lines.some((line) => line.machine === machine) ||
+				messages.some(({ from, to }) => to.machine === machine && sideOf(from.machine) === sideOf(machine))
 		);
-	const remark = exchangeWidth > 0 && !still ? remarkOn(view, texts) : undefined;
-	if (remark && !isSaid(remark.machine)) labels.push(...remarkLabel(remark, frame, stretch));
+	for (const remark of exchangeWidth > 0 && !still ? remarksOn(view, texts, isAsked) : [])
+		if (!isSaid(remark.machine)) labels.push(...remarkLabel(remark, frame, stretch));
 	for (const { machine } of hasBeliefs ? view.managers : []) {
 		const row = rowOf(frame, machine);
 		const height = hasLog ? NOTE_LINE + 2 : (row?.height ?? 0);
 		if (row)
 			labels.push(
-				...beliefLabels(beliefsOf(view, machine, texts), { ...area, y: row.y + row.height - height, height })
+				...beliefLabels(beliefsOf(view, machine, texts, isAsked), { ...area, y: row.y + row.height - height, height })
 			);
 	}
 
-	const panel = quorumPanel(view, frame, notesOf(view, hasLog, options), texts);
+	const panel = quorumPanel(view, frame, notesOf(view, hasLog, options), options);
 	return {
 		width: frame.width,
 		height: frame.height + panel.height - frame.panel.height,
@@ -125,9 +142,13 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 }
 
 /** Returns the scripts to draw, and all those that the columns need room for. */
-function scriptsFor(view: RaftViewModel, { still, now, texts }: RaftOptions): { all: Script[]; shown: Script[] } {
+function scriptsFor(
+	view: RaftViewModel,
+	{ still, now, texts, isAsked }: RaftOptions
+): { all: Script[]; shown: Script[] } {
 	if (!still) {
-		const shown = scriptsOf(view, now, texts);
+		// An exchange ends with how many managers it takes.
+		const shown = isAsked ? [] : scriptsOf(view, now, texts);
 		return { all: shown, shown };
 	}
 	const scriptAt = (moment: Moment, i: number): Script => scriptOfMoment(moment, still.frames[i]!, texts);
@@ -136,12 +157,12 @@ function scriptsFor(view: RaftViewModel, { still, now, texts }: RaftOptions): { 
 }
 
 /** Returns the heading of the newest exchange, with its age. */
-function titlesOf(scripts: readonly Script[], { now, texts }: RaftOptions): string[] {
+function titlesOf(scripts: readonly Script[], { now, texts, language = 'en' }: RaftOptions): string[] {
 	const newest = scripts.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0)).at(-1);
 	if (!newest) return [];
 	const titles = scripts.length > 1 ? texts.raft.exchange.several : newest.titles;
 	if (newest.at === undefined) return [...titles];
-	const age = texts.raft.exchange.ago(now - newest.at);
+	const age = ageOf(now - newest.at, language) ?? texts.raft.exchange.justNow;
 	return [...titles.map((title) => `${title} · ${age} →`), ...titles, `${age} →`];
 }
 
@@ -161,18 +182,20 @@ interface Remark {
 	tone: Tone;
 }
 
-/** Returns what there is to say about the leader while it isn't part of an exchange. */
-function remarkOn(view: RaftViewModel, { raft: { exchange: t } }: ClusterTexts): Remark | undefined {
+/** Returns what there is to say about each leader while it isn't part of an exchange. */
+function remarksOn(view: RaftViewModel, { raft: { exchange: t } }: ClusterTexts, isAsked: boolean): Remark[] {
 	// A real swarm and a single manager's view don't tell what the managers are saying.
-	if (view.seenBy !== '' || view.term === 0) return undefined;
-	const awaited = view.managers.find(({ machine }) => view.managers.some(({ follows }) => follows === machine));
-	if (awaited?.role === 'stopped') return { machine: awaited.machine, wordings: t.stopped, tone: 'bad' };
-	if (view.partition?.sides.some(({ managers }) => managers.length > 0 && !managers.includes(view.leader)))
-		return { machine: view.leader, wordings: t.cutOff, tone: 'quiet' };
-	const isQuiet = view.quorum.holds && view.exchanges.length === 0;
-	return isQuiet
-		? { machine: view.leader, wordings: view.quorum.of === 1 ? t.single : t.quiet, tone: 'quiet' }
-		: undefined;
+	if (view.seenBy !== '' || view.term === 0) return [];
+	const { managers, partition, quorum } = view;
+	return managers.flatMap(({ machine, role, side, mark }): Remark | [] => {
+		if (role === 'stopped' && managers.some(({ follows }) => follows === machine))
+			return { machine, wordings: t.stopped, tone: 'bad' };
+		if (role !== 'leader') return [];
+		if (partition && managers.some((other) => other.side !== side))
+			return { machine, wordings: t.cutOff, tone: mark.isStranded ? 'bad' : 'quiet' };
+		const isQuiet = quorum.holds && !mark.isStranded && view.exchanges.length === 0 && !isAsked;
+		return isQuiet ? { machine, wordings: quorum.of === 1 ? t.single : t.quiet, tone: 'quiet' } : [];
+	});
 }
 
 function remarkLabel({ machine, wordings, tone }: Remark, frame: Frame, { x, width }: Stretch): Label[] {

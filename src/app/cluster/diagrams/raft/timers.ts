@@ -55,10 +55,11 @@ export function timerLayout(view: RaftViewModel, frame: Frame, { x, width }: Str
 		const row = rowOf(frame, machine);
 		if (!row) continue;
 		const middle = row.y + row.height / 2;
-		if (role === 'leader' && view.managers.some((other) => other.timer)) {
+		if (role === 'leader' && (manager.mark.isStranded || view.managers.some((other) => other.timer))) {
 			timers.sources.push({ machine, x, y: middle });
-			say(t.sends, middle, 'quiet');
+			say(manager.mark.isStranded ? t.unheard : t.sends, middle, manager.mark.isStranded ? 'bad' : 'quiet');
 		}
+		if (!timer && role === 'follower' && follows === '' && view.seenBy === '') say(t.hasNoLeader, middle, 'bad');
 		if (!timer) continue;
 		const isHearing = machine !== timedOut && hearsLeader(manager, view, now);
 		// Old heartbeats aren't kept, so a timer in the past can look older than it was.

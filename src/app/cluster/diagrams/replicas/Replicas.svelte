@@ -8,6 +8,7 @@
 	import { replicasText } from '../../../../languages/narration/replicas-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
+	import { provideLastAction } from '../rows/last-action.svelte.ts';
 	import { shapesOf } from '../shapes.ts';
 	import { IMAGES } from '../lazy.ts';
 	import { visitorsSecond } from '../../../../core/view/requests/redraw-key.ts';
@@ -30,6 +31,7 @@
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
+	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked }));
 	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
 	function viewOf(cluster: ClusterView): ReplicasViewModel {
 		const model = replicasView(cluster, shapesOf(machines));

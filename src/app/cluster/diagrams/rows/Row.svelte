@@ -8,7 +8,7 @@
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { glide, outlineChange, translate } from '../motion.ts';
 	import type { FrameRow } from './frame.ts';
-	import { headLabels, type RowHead, type Subtitle } from './row-head.ts';
+	import { headLabels, isCutOff, type RowHead, type Subtitle } from './row-head.ts';
 
 	interface Props extends Omit<SVGAttributes<SVGGElement>, 'children'> {
 		row: FrameRow;
@@ -61,7 +61,12 @@
 >
 	<NodeSheet {width} {height} rx={height < 24 ? 4 : 6} look={nodeStyle(mark)} />
 	<g transform="translate({head.x / 2} {height / 2})">
-		<Machine {mark} r={mark.leader ? head.r - 1.5 : head.r} candidate={raftRole === 'candidate'} />
+		<Machine
+			{mark}
+			r={mark.leader || mark.isStranded ? head.r - 1.5 : head.r}
+			candidate={raftRole === 'candidate'}
+			isCutOff={isCutOff(node)}
+		/>
 	</g>
 	<g aria-hidden="true"><Labels {labels} /></g>
 	{#if emphasis === 'subject'}<rect class="glow" {width} {height} rx="6" />{/if}

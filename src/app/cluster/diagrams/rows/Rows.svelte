@@ -1,6 +1,6 @@
 <!--
-	@component The drawing that Replicas, Raft and Ingress share. It has the lines of a split, the visitors, the controls and
-	the margin, and the view draws the rest.
+	@component The drawing that Replicas, Raft and Ingress share. It has the last action, the lines of a split, the visitors,
+	the controls and the margin, and the view draws the rest.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
@@ -8,13 +8,15 @@
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
+	import Labels from '../glyphs/Labels.svelte';
 	import type { Box } from '../layout/boxes.ts';
 	import CommandTip from '../play/CommandTip.svelte';
 	import { rowControls, type Control } from '../play/controls.ts';
 	import Controls from '../play/Controls.svelte';
 	import Margin from '../play/Margin.svelte';
 	import { Pointed } from '../play/pointing.svelte.ts';
-	import type { Frame, FrameRow } from './frame.ts';
+	import { actionLabel, type Frame, type FrameRow } from './frame.ts';
+	import { useLastAction } from './last-action.svelte.ts';
 	import type { RowSpace } from './row-space.svelte.ts';
 	import SplitLine from './SplitLine.svelte';
 	import Visitors from './Visitors.svelte';
@@ -63,12 +65,13 @@
 	);
 	let control = $derived(controls.find(({ key }) => key === pointed.control));
 	let margin = $derived(play?.margin);
+	const action = useLastAction();
 </script>
 
 <div class="rows {view}" use:space.available.observe use:space.motion.observe {@attach play && pointed.watch}>
 	<Drawing
 		name={texts[view].name}
-		{sentence}
+		sentence={action?.after(sentence) ?? sentence}
 		width={frame.width}
 		height={Math.max(frame.height, height)}
 		zoom={space.box.zoom}
@@ -76,6 +79,7 @@
 		{onfocus}
 		{onmenu}
 	>
+		<g aria-hidden="true" data-last-action><Labels labels={actionLabel(frame, action?.wordings ?? [])} /></g>
 		{#each frame.splits as split (split.side)}<SplitLine {split} seq={cluster.splitSeq} {texts} />{/each}
 		{@render children(pointed.control)}
 		{#if play}<Controls {controls} {frame} {play} {pointed} {tip} {texts} />{/if}

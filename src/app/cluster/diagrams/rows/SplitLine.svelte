@@ -15,7 +15,7 @@
 		data-machine={split.machine}
 		data-seq={seq}
 		role="button"
-		aria-label="{label.text}{texts.comma}{texts.raft.heal}"
+		aria-label="{texts.machine.split}{texts.comma}{texts.raft.heal}"
 		tabindex="-1"
 	>
 		<rect class="hit" x={label.x - 4} {y} width={label.width + 8} {height} />

@@ -2,9 +2,11 @@
 // when the learner switches.
 import { max } from 'd3';
 import type { NodeRow, ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
+import { letterOf } from '../../../../core/view/text/networks.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Label } from '../layout/labels.ts';
+import { firstThatFits } from '../layout/text.ts';
 import { HEAD_LINE, headFor, nameLines, type RowHead } from './row-head.ts';
 
 export interface Frame extends Extent {
@@ -12,6 +14,8 @@ export interface Frame extends Extent {
 	panel: Box;
 	/** The greatest height to which the panel can grow without scrolling. */
 	panelRoom: number;
+	/** The line at the top, for the last action. It's kept free without one. Its height is 0 if the rows need the room. */
+	action: Box;
 	/** The line above the rows, for headings. Its height is 0 if the rows need the room. */
 	headings: Box;
 	/** The room on the right for a lesson's questions and goals. Its width is 0 if there's none. */
@@ -67,6 +71,8 @@ const ROW = { least: 15, tight: 21, usual: 46, filled: 96 };
 /** A task's usual size with its name, for estimating how many lines a row needs. */
 const TASK = { width: 76, line: 29 };
 const HEADINGS = 18;
+/** The last action's line takes this much height, and the margin above it. */
+const ACTION = 14;
 const SPLIT = 14;
 const COLUMNS = { from: 9, most: 4, leastWidth: 120 };
 
@@ -83,13 +89,18 @@ export function framesFor(
 ): (cluster: ReplicasViewModel) => Frame {
 	const { width, texts, isNeeded } = options;
 	const margin = width < 480 ? { x: 6, y: 4 } : { x: 12, y: 6 };
-	const height = options.height - 2 * margin.y;
 	const panelWidth = panelWidthFor(clusters, width - 2 * margin.x);
 	const left = margin.x + panelWidth;
 	const across = width - margin.x - left;
 
 	const splits = max(clusters, ({ nodeRows }) => max(nodeRows, ({ side }) => side)) ?? 0;
-	const down = height - Math.max(0, splits) * SPLIT;
+	const whole = options.height - 2 * margin.y - Math.max(0, splits) * SPLIT;
+	const count = slotsOf(clusters).length;
+	// The line comes after the headings, unless there are so many machines that those are gone anyway.
+	const hasAction = count >= COLUMNS.from || (whole - HEADINGS - ACTION) / count >= ROW.tight;
+	const above = margin.y + (hasAction ? ACTION : 0);
+	const height = options.height - margin.y - above;
+	const down = whole - (hasAction ? ACTION : 0);
 	const fitting = Math.max(COLUMNS.from - 1, Math.floor(down / ROW.tight));
 	const slots = limited(slotsOf(clusters), fitting, isNeeded);
 	const mostColumns = isNeeded ? 1 : Math.max(1, Math.min(COLUMNS.most, Math.floor(across / COLUMNS.leastWidth)));
@@ -114,10 +125,11 @@ export function framesFor(
 	return (cluster) => {
 		const frame: Frame = {
 			width,
-			height: total + 2 * margin.y,
-			panel: { ...margin, width: panelWidth, height: total },
+			height: above + total + margin.y,
+			action: { x: margin.x, y: 0, width: width - 2 * margin.x, height: hasAction ? above : 0 },
+			panel: { x: margin.x, y: above, width: panelWidth, height: total },
 			panelRoom: Math.max(total, height),
-			headings: { x: left + gutter, y: margin.y, width: rowWidth, height: hasHeadings ? HEADINGS : 0 },
+			headings: { x: left + gutter, y: above, width: rowWidth, height: hasHeadings ? HEADINGS : 0 },
 			margin: { x: width - margin.x - aside, width: aside },
 			rows: [],
 			head,
@@ -130,11 +142,13 @@ export function framesFor(
 		let y = 0;
 		for (const [i, slot] of placed.sort((a, b) => sideOf(a) - sideOf(b)).entries()) {
 			const x = left + gutter + Math.floor(i / perColumn) * (rowWidth + gutter);
-			if (i % perColumn === 0) y = margin.y + top;
+			if (i % perColumn === 0) y = above + top;
 			const { key, node } = slot;
 			if (node && i > 0 && sideOf(slot) !== sideOf(placed[i - 1]!)) {
 				const box = { x, y: y - gap, width: rowWidth, height: SPLIT + gap };
-				const label = labelAt(texts.machine.split, x + 10, box.y + box.height / 2, sans(11, 600), 'bad');
+				const wordings = texts.machine.sides(letterOf(sideOf(placed[i - 1]!)), letterOf(node.side));
+				const text = firstThatFits(wordings, rowWidth - 34, 11, 'sans', 600) || texts.machine.split;
+				const label = labelAt(text, x + 10, box.y + box.height / 2, sans(11, 600), 'bad');
 				frame.splits.push({ ...box, side: node.side, machine: node.mark.machine, label });
 				y += SPLIT;
 			}
@@ -143,6 +157,15 @@ export function framesFor(
 		}
 		return frame;
 	};
+}
+
+/** Places the first of the last action's wordings that fits. */
+export function actionLabel({ action: { x, y, width, height } }: Frame, wordings: readonly string[]): Label[] {
+	for (const font of height > 0 ? [sans(12.5, 600), sans(11, 600)] : []) {
+		const text = wordings.find((one) => widthIn(one, font) <= width);
+		if (text) return [labelAt(text, x, y + height / 2, font)];
+	}
+	return [];
 }
 
 /** Returns a machine's row. A machine that has left and joined again has two, of which this is the current one. */
@@ -196,6 +219,6 @@ const ZOOM = { most: 1.6, width: 960, row: 48 };
 
 /** Returns the factor by which the rows are enlarged on the stage. */
 export function zoomFor({ width, height }: Extent, rows: number): number {
-	const zoom = Math.min(ZOOM.most, width / ZOOM.width, height / (rows * ZOOM.row + HEADINGS));
+	const zoom = Math.min(ZOOM.most, width / ZOOM.width, height / (rows * ZOOM.row + HEADINGS + ACTION));
 	return Math.max(1, Math.floor(10 * zoom) / 10);
 }

@@ -48,10 +48,13 @@ export function headFor(
 	// Every row has room for the longest usual subtitle, so that an election or a power cut moves nothing.
 	const usual = [
 		machine.kind.manager,
+		machine.stranded.at(isLarge ? 0 : -1)!,
 		machine.condition.off,
 		raft.subtitles({ role: 'candidate', term: isLarge ? 10 : 0 })[0]!
 	];
-	const subtitles = hasSubtitle ? max(usual, (text, i) => widthIn(text, fontOf({ text, isFault: i === 1 })))! : 0;
+	const subtitles = hasSubtitle
+		? max(usual, (text, i) => widthIn(text, fontOf({ text, isFault: i === 1 || i === 2 })))!
+		: 0;
 	const longest = max(names, (name) => widthIn(name, mono(size.px))) ?? 0;
 	const room = Math.max(subtitles, Math.min(longest, Math.max(60, width * MAX_SHARE - size.x)));
 	return { ...size, width: Math.ceil(size.x + room), hasSubtitle };
@@ -59,16 +62,29 @@ export function headFor(
 
 export const nameLines = (name: string, head: RowHead): string[] => linesIn(name, head.width - head.x, mono(head.px));
 
+/**
+ * Returns true if a running node can't reach the managers. In a split, that waits until it's marked Down, because it may
+ * be the leader that's stranded.
+ */
+export const isCutOff = ({ mark, link, side }: NodeRow): boolean =>
+	link === 'network' && !mark.isStranded && (side < 0 || mark.state === 'down');
+
 /** Returns the words for below a machine's name, best first: what has happened to it, or else its role. */
-export function subtitlesOf({ mark, link, side }: NodeRow, { machine: t }: ClusterTexts): Subtitle[] {
+export function subtitlesOf(node: NodeRow, { machine: t }: ClusterTexts): Subtitle[] {
+	const { mark, link } = node;
 	const plain = (text: string): Subtitle => ({ text, isFault: false });
-	const roles = mark.state === 'none' ? [] : mark.leader ? t.leader.map(plain) : [plain(t.kind[mark.shape])];
-	// A machine's mark no longer says why it's out of reach once it's Down, but its link does.
+	const role = mark.leader && !mark.isStranded ? t.leader : [t.kind[mark.shape]];
+	const roles = mark.state === 'none' ? [] : role.map(plain);
+	// A machine's mark no longer says that it has left once it's Down, but its link does.
 	const hasLeft = link === 'none' && mark.state === 'down' && !mark.isFormer && !mark.instead;
-	const away = link === 'network' ? 'cut' : hasLeft ? 'left' : mark.isFormer ? '' : mark.away;
-	// In a split, "cut off" would seem to name the losing side, although it's the leader that may be stranded.
-	const fault = t.condition[mark.condition] || (away === 'cut' && side >= 0 ? '' : t.away[away]);
-	if (fault) return [{ text: fault, isFault: true }, ...roles];
+	const away = hasLeft ? 'left' : mark.isFormer || mark.away === 'cut' ? '' : mark.away;
+	const faults = [
+		t.conditionOf(mark),
+		...(mark.isStranded ? t.stranded : []),
+		...(isCutOff(node) ? t.cutOff : []),
+		t.away[away]
+	].filter(Boolean);
+	if (faults.length > 0) return [...faults.map((text) => ({ text, isFault: true })), ...roles];
 	if (mark.instead) return [plain(mark.instead === 'joining' ? t.joining : t.away.other), ...roles];
 	if (mark.state === 'none') return [plain(t.notInSwarm)];
 	return mark.isFormer ? [plain(t.former), ...roles] : roles;

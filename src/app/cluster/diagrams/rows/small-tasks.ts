@@ -1,6 +1,7 @@
-// Lays out a machine's tasks at the right end of its row, for the views that are about something else.
-import { max } from 'd3';
+// Lays out a machine's labels and tasks at the right end of its row, for the views that are about something else.
+import { max, sum } from 'd3';
 import { boxesOf, type TaskMark } from '../../../../core/view/replicas/replicas.ts';
+import { isAside, NO_SUBJECT, type Subject } from '../../../../core/view/subject.ts';
 import { isEnded } from '../../../../core/view/task-states.ts';
 import type { Box } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Label } from '../layout/labels.ts';
@@ -11,60 +12,139 @@ export interface SmallTasks {
 	width: number;
 	/** A box's labels are relative to its corner. */
 	boxes: (Box & { task: TaskMark; labels: Label[] })[];
-	/** The numbers of the tasks that don't fit. */
+	/** The machines' labels, and the numbers of the tasks that don't fit. */
 	labels: Label[];
+}
+
+interface Options {
+	/** False for tasks that the view draws itself. */
+	isShown?: (task: TaskMark) => boolean;
+	subject?: Subject | undefined;
+	/** The width that the machines' labels may take besides the tasks. Without it, they share the tasks' room. */
+	forLabels?: number;
 }
 
 const NAMED = { height: 16, left: 8, right: 4 };
 const CELL = 10;
 const GAP = 3;
 const PAD = 6;
+/** The least distance between a task and the top or bottom of its row. */
+const INSET = 2;
+const LABEL = mono(11, 500);
+const LABEL_LINE = 13;
+const COUNT = sans(11, 600);
 
 /**
- * @param most the widest that the tasks may get. They have their names if all of those fit.
- * @param isShown false for tasks that the view draws itself
+ * The subject's tasks come first, and are the last to lose their names.
+ * @param most the widest that the tasks may get
  */
-export function smallTasks(
-	{ rows }: Frame,
-	most: number,
-	isShown: (task: TaskMark) => boolean = () => true
-): SmallTasks {
-	const tasksOf = ({ node }: FrameRow): TaskMark[] =>
-		boxesOf(node).filter((task) => isShown(task) && task.state !== 'complete' && !isEnded(task.listed));
-	const all = rows.map(tasksOf);
-	const count = max(all, ({ length }) => length) ?? 0;
-	const result: SmallTasks = { width: 0, boxes: [], labels: [] };
-	if (count === 0 || most < CELL + PAD) return result;
+export function smallTasks({ rows }: Frame, most: number, options: Options = {}): SmallTasks {
+	const { isShown = () => true, subject = NO_SUBJECT, forLabels } = options;
+	const isMain = ({ service }: TaskMark): boolean => !isAside(subject, service);
+	const all = rows.map(({ node }) =>
+		boxesOf(node)
+			.filter((task) => isShown(task) && task.state !== 'complete' && !isEnded(task.listed))
+			.sort((a, b) => Number(isMain(b)) - Number(isMain(a)))
+	);
+	const labels = rows.map((row) => labelsIn(row, forLabels ?? (most - PAD) / 2));
+	const longest = max(labels.flat(), (text) => widthIn(text, LABEL)) ?? 0;
+	const labelsWidth = longest && longest + PAD;
+	const room = most - PAD - (forLabels === undefined ? labelsWidth : 0);
+	const result = placeTasks(rows, all, room, isMain);
+	result.width += labelsWidth;
+	for (const [i, { x, y, width, height }] of rows.entries())
+		for (const [n, text] of labels[i]!.entries()) {
+			const middle = y + height / 2 + (n - (labels[i]!.length - 1) / 2) * LABEL_LINE;
+			result.labels.push(labelAt(text, x + width - result.width, middle, LABEL, 'quiet'));
+		}
+	return result;
+}
 
-	const linesOf = (height: number): number => Math.max(1, Math.floor((rows[0]!.height - 2 + GAP) / (height + GAP)));
-	const widthOf = (width: number, height: number): number => Math.ceil(count / linesOf(height)) * (width + GAP) - GAP;
-	const name =
-		max(all, (tasks) => max(tasks, ({ shortName }) => widthIn(shortName, mono(11))))! + NAMED.left + NAMED.right;
-	const isNamed = rows[0]!.height > NAMED.height && widthOf(name, NAMED.height) + PAD <= most;
-	const [width, height] = isNamed ? [name, NAMED.height] : [CELL, CELL];
-	const lines = linesOf(height);
-	const across = Math.min(Math.ceil(count / lines), Math.floor((most - PAD + GAP) / (width + GAP)));
-	result.width = across * (width + GAP) - GAP + PAD;
+/** Returns as many of a machine's labels as fit into its row. */
+const labelsIn = ({ node, height }: FrameRow, width: number): string[] =>
+	node.labels.filter((text) => widthIn(text, LABEL) <= width).slice(0, Math.floor(height / LABEL_LINE));
+
+interface Chip {
+	task: TaskMark;
+	width: number;
+	isNamed: boolean;
+}
+
+const widthOf = (line: readonly Chip[]): number => sum(line, ({ width }) => width + GAP) - GAP;
+
+/** Fills up to `count` lines. Stops at the first chip that has no place. */
+function flow(chips: readonly Chip[], room: number, count: number): Chip[][] {
+	const lines: Chip[][] = [];
+	for (const chip of chips) {
+		const last = lines.at(-1);
+		if (last && widthOf(last) + GAP + chip.width <= room) last.push(chip);
+		else if (lines.length < count && chip.width <= room) lines.push([chip]);
+		else break;
+	}
+	return lines;
+}
+
+function placeTasks(
+	rows: readonly FrameRow[],
+	all: readonly TaskMark[][],
+	room: number,
+	isMain: (task: TaskMark) => boolean
+): SmallTasks {
+	const result: SmallTasks = { width: 0, boxes: [], labels: [] };
+	if (room < CELL) return result;
+	const placed = rows.map(({ height }, i) => {
+		const tasks = all[i]!;
+		const linesOf = (line: number): number => Math.floor((height - 2 * INSET + GAP) / (line + GAP));
+		const chipsOf = (isNamed: (task: TaskMark) => boolean): Chip[] =>
+			tasks.map((task) => ({
+				task,
+				isNamed: isNamed(task),
+				width: isNamed(task) ? widthIn(task.shortName, mono(11)) + NAMED.left + NAMED.right : CELL
+			}));
+		for (const isNamed of [() => true, isMain, () => false]) {
+			const chips = chipsOf(isNamed);
+			const line = chips.some((chip) => chip.isNamed) ? NAMED.height : CELL;
+			const lines = flow(chips, room, linesOf(line));
+			if (lines.flat().length === tasks.length) return { lines, line, more: '' };
+		}
+		const besides = room - widthIn(`+${tasks.length}`, COUNT) - GAP;
+		const lines = flow(
+			chipsOf(() => false),
+			besides,
+			linesOf(CELL)
+		);
+		if (lines.length > 0) return { lines, line: CELL, more: `+${tasks.length - lines.flat().length}` };
+		// A bare number beside a dead machine would read as tasks that are running.
+		const alive = tasks.filter(({ lost }) => lost === '' || lost === 'runs').length;
+		return { lines, line: CELL, more: alive > 0 ? `×${alive}` : '' };
+	});
+	const moreWidth = (more: string): number => (more ? widthIn(more, COUNT) + GAP : 0);
+	const widest = max(placed, ({ lines, more }) => (max(lines, widthOf) ?? -GAP) + moreWidth(more)) ?? 0;
+	if (widest <= 0) return result;
+	result.width = widest + PAD;
 
 	for (const [i, row] of rows.entries()) {
-		const tasks = all[i]!;
-		const right = row.x + row.width - PAD;
-		if (tasks.length > across * lines) {
-			const label = labelAt(String(tasks.length), 0, row.y + row.height / 2, sans(11, 600), 'quiet');
-			result.labels.push({ ...label, x: right - label.width });
-			result.width = Math.max(result.width, label.width + PAD);
-			continue;
+		const { lines, line, more } = placed[i]!;
+		const left = row.x + row.width - result.width;
+		const top = row.y + (row.height - lines.length * (line + GAP) + GAP) / 2;
+		for (const [n, chips] of lines.entries()) {
+			let x = left;
+			for (const { task, width, isNamed } of chips) {
+				const height = isNamed ? NAMED.height : CELL;
+				const labels = isNamed ? [labelAt(task.shortName, NAMED.left, height / 2, mono(11), 'inherit')] : [];
+				result.boxes.push({
+					task,
+					x,
+					y: Math.round(top + n * (line + GAP) + (line - height) / 2),
+					width,
+					height,
+					labels
+				});
+				x += width + GAP;
+			}
 		}
-		const top = row.y + (row.height - Math.ceil(tasks.length / across) * (height + GAP) + GAP) / 2;
-		for (const [n, task] of tasks.entries())
-			result.boxes.push({
-				task,
-				x: right - (across - (n % across)) * (width + GAP) + GAP,
-				y: Math.round(top + Math.floor(n / across) * (height + GAP)),
-				width,
-				height,
-				labels: isNamed ? [labelAt(task.shortName, NAMED.left, height / 2, mono(11), 'inherit')] : []
-			});
+		const x = left + (max(lines, widthOf) ?? -GAP) + GAP;
+		if (more) result.labels.push(labelAt(more, x, row.y + row.height / 2, COUNT, 'quiet'));
 	}
 	return result;
 }

@@ -15,10 +15,25 @@
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
 	import { judge } from '../../../../core/lesson/questions/judge.ts';
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
+	import { sideIndexOf } from '../../../../core/view/sides.ts';
+	import { letterOf } from '../../../../core/view/text/networks.ts';
 
 	let { session, step, block, id }: BlockProps<'predict'> = $props();
-	let { ask, choices } = $derived(block);
 	const { settings, lessonNav } = useApp();
+	let { ask, point } = $derived(block);
+	/** The sides of a split have the same letters as in the diagrams. */
+	let choices = $derived(
+		block.choices.map((choice, i) => {
+			const own = point?.at === 'side' ? point.targets[i]! : [];
+			if (own.length === 0) return choice;
+			const side = sideIndexOf(
+				own,
+				point!.targets,
+				session.machines.map(({ name }) => name)
+			);
+			return { ...choice, html: settings.t.predict.side(letterOf(side)) + choice.html };
+		})
+	);
 	let key = $derived(answerKey(step, block));
 	let order = $derived(shownOrder(block, session.initial?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
@@ -28,7 +43,7 @@
 
 	let t = $derived(settings.t.predict);
 	let said = $derived(answer ? choices[answer.choice] : undefined);
-	let judgement = $derived(verdict && judge(block, answer?.choice ?? -1, verdict));
+	let judgement = $derived(verdict && judge({ ...block, choices }, answer?.choice ?? -1, verdict));
 	let outcome = $derived(judgement?.outcome);
 	let kind = $derived(said && judgement?.kind);
 	/** The choices that all count, because the learner couldn't know which of them the simulation would draw. */

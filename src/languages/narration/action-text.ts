@@ -1,0 +1,29 @@
+import type { Language } from '../../core/locale/languages.ts';
+import type { LastAction } from '../../core/view/last-action.ts';
+import type { Deed } from '../../core/view/reducers/actions.ts';
+import { summarizeRequest } from '../../core/view/requests/request-summary.ts';
+import { ageOf } from './age.ts';
+import { CLUSTER_TEXTS } from './cluster-texts.ts';
+import { explain } from './explain.ts';
+
+/** A stack's networks and secrets come first in time, but its services matter more. */
+const rankOf = ({ type }: Deed): number => Number(type === 'object.change');
+
+/**
+ * Says how long ago the last action was, and what it did. The wordings have no full stop, and the longest is first.
+ * @param hidesWhy true to leave out why a command is hanging
+ */
+export function actionWordings(action: LastAction, now: number, language: Language, hidesWhy = false): string[] {
+	const t = CLUSTER_TEXTS[language].machine.action;
+	const age = ageOf(now - action.t, language) ?? t.justNow;
+	if (action.is === 'waiting')
+		return [...(hidesWhy ? [] : [t.awaitsLeader(action.machine)]), t.waits(action.machine)].map((text) =>
+			t.dated(age, text)
+		);
+	// A request's outcome is for Ingress to draw, because it changes, and has a reason that may be withheld.
+	const textOf = (deed: Deed): string =>
+		deed.type === 'journey' ? t.sent(summarizeRequest(deed).address) : explain(deed, language);
+	const all = [...new Set(action.deeds.toSorted((a, b) => rankOf(a) - rankOf(b)).map(textOf))];
+	const wordings = all.length > 1 ? [...(all.length <= 3 ? [all.join(t.and)] : []), t.more(all[0]!)] : all;
+	return wordings.map((text) => t.dated(age, text));
+}
