@@ -60,6 +60,8 @@ export class Versions {
 
 const partsOf = (image: string): string[] => shortImage(image).replace(/^.*\//m, '').split(':');
 
+export const tagOf = (image: string): string => partsOf(image)[1] ?? 'latest';
+
 /** Returns a version's label, or its image's name if no other version has that, because tags of different images say nothing. */
 function labelAmong({ image, label }: ServiceVersion, all: readonly ServiceVersion[]): string {
 	const [name = ''] = partsOf(image);

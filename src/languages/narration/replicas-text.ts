@@ -1,6 +1,7 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { ReplicasViewModel, ServiceBand } from '../../core/view/replicas/replicas.ts';
-import type { Occasion } from '../../core/view/replicas/explained-task.ts';
+import { hidesReasons, withoutReason, type Occasion } from '../../core/view/replicas/explained-task.ts';
+import { isAside, NO_SUBJECT } from '../../core/view/subject.ts';
 import { settingText } from '../../core/view/diagnosis/settings.ts';
 import { isWanted } from '../../core/view/task-states.ts';
 import {
@@ -29,12 +30,12 @@ export function replicasText(view: ReplicasViewModel, language: Language, occasi
 			rows: tasks.map((task) => ({
 				key: task.id,
 				cells: [
-					`${task.name}${task.version ? ` ${task.version}` : ''}`,
+					`${task.name} ${texts.replicas.version(task)}`.trimEnd(),
 					task.node,
 					`${texts.replicas.state[task.listed]}${task.health && ` (${texts.replicas.health[task.health]})`}`,
 					texts.replicas.state[task.desired],
 					task.state === 'missing' ? '' : texts.clock(task.since),
-					occasion.isAsked && task.state === 'pending' ? '' : texts.replicas.why(task)
+					texts.replicas.why(withoutReason(task, occasion))
 				],
 				seq: task.seq
 			}))
@@ -73,7 +74,8 @@ export function replicasText(view: ReplicasViewModel, language: Language, occasi
 	};
 }
 
-export function replicasSentence(view: ReplicasViewModel, language: Language, { isAsked }: Occasion = {}): string {
+export function replicasSentence(view: ReplicasViewModel, language: Language, occasion: Occasion = {}): string {
+	const { subject = NO_SUBJECT } = occasion;
 	const texts = CLUSTER_TEXTS[language];
 	const volumes = view.nodeRows.flatMap((nodeRow) => nodeRow.volumes);
 	const nodes = view.nodeRows.filter(({ mark }) => mark.nodeId !== '');
@@ -84,14 +86,21 @@ export function replicasSentence(view: ReplicasViewModel, language: Language, { 
 			)
 			.map(({ mark }) => mark.machine);
 	const marks = nodes.map(({ mark }) => mark);
-	const causes = view.services.flatMap((band) => [
-		...band.settings.map((setting) => `${band.name}${texts.comma}${settingText(setting)}${texts.stop}`),
-		...(band.fullNetwork ? [`${texts.replicas.full(band.fullNetwork)}${texts.stop}`] : []),
-		...(band.counted ? [texts.replicas.counted(band)] : [])
-	]);
+	const featured = subject.services.flatMap((service) => view.services.filter(({ name }) => name === service));
+	const services = [...new Set([...featured, ...view.services])];
+	const oldCopies = nodes.flatMap(({ tasks }) => tasks.filter(({ copy }) => copy === 'old'));
+	const causes = services
+		.filter(({ name }) => !isAside(subject, name))
+		.flatMap((band) => [
+			...band.settings.map((setting) => `${band.name}${texts.comma}${settingText(setting)}${texts.stop}`),
+			...(band.fullNetwork ? [`${texts.replicas.full(band.fullNetwork)}${texts.stop}`] : []),
+			...(band.counted ? [texts.replicas.counted(band)] : [])
+		]);
 	const sentences = [
-		texts.replicas.sentence(view, used, marks),
-		...(isAsked ? [] : causes),
+		...oldCopies.map(texts.replicas.twiceSentence),
+		texts.replicas.sentence({ ...view, services }, used, marks),
+		...featured.filter(({ rules }) => rules.length > 0).map(texts.replicas.rulesSentence),
+		...(hidesReasons(occasion) ? [] : causes),
 		...applicationSentences(view, volumes, texts)
 	];
 	return sentences.join(texts.space);

@@ -61,7 +61,9 @@ it(
 			.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
 			.toBe(REPLICAS);
 		expect(await run(page, 'docker service ls --format "{{.Replicas}}"')).toBe(`${REPLICAS}/${REPLICAS}\n`);
-		expect(await page.locator('.focus [data-service=web]').textContent()).toContain(`${REPLICAS} of ${REPLICAS}`);
+		expect(await page.locator('.focus [data-menu][data-service=web]').textContent()).toContain(
+			`${REPLICAS} of ${REPLICAS}`
+		);
 		expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
 		await site.picture(page, 'large-cluster');
 

@@ -130,7 +130,7 @@ it.each([
 ])('an embed with the options "%s" has only its own controls', { tags: 'full' }, async (options, kinds) => {
 	const page = await site.open(`embed.html?lesson=first-swarm&step=lose&loading=eager${options}`);
 	await waitForMachines(page);
-	await page.locator('[data-service=web]').waitFor();
+	await page.locator('[data-menu][data-service=web]').waitFor();
 	const keys = await page
 		.locator('[data-control]')
 		.evaluateAll((all) => all.map((one) => one.getAttribute('data-control')!));

@@ -430,9 +430,9 @@ describe('a running lesson', () => {
 		await startButton(1).click();
 		const diagram = await frameOf(1);
 		// The second lab shows both earlier and new changes.
-		await expect.poll(() => diagram.locator('[data-service=early]').count()).toBe(1);
+		await expect.poll(() => diagram.locator('[data-menu][data-service=early]').count()).toBe(1);
 		await terminal.evaluate(() => window.swarmlab.run('docker service create --detach --name late nginx'));
-		await expect.poll(() => diagram.locator('[data-service=late]').count()).toBe(1);
+		await expect.poll(() => diagram.locator('[data-menu][data-service=late]').count()).toBe(1);
 		const { stdout } = await diagram.evaluate(() => window.swarmlab.run('docker service ls --format "{{.Name}}"'));
 		expect(stdout).toBe('early\nlate\n');
 	});

@@ -5,7 +5,7 @@ import { Trace } from '../../../src/core/sim/trace.ts';
 import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { imageName } from '../../../src/core/view/text/names.ts';
-import { imagesView, withImages } from '../../../src/core/view/replicas/images.ts';
+import { ageOfImage, imagesView, withImages } from '../../../src/core/view/replicas/images.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
@@ -124,15 +124,17 @@ test('a task without a digest is marked once the registry has another image unde
 	const story = Story.swarm(1, 0).do('docker service create -d --name registry -p 5000:5000 registry:3');
 	const { view } = story.world;
 	const versions = (): string[] =>
-		withImages(
-			replicasView(view, () => 'worker'),
-			view
-		).nodeRows.flatMap(({ tasks }) => tasks.flatMap(({ version }) => version || []));
+		replicasView(view, () => 'worker').nodeRows.flatMap(({ tasks }) =>
+			tasks.flatMap((task) => CLUSTER_TEXTS.en.replicas.version(task) || [])
+		);
 	story.do(push('nginx'), 90).do(`docker service create -d --no-resolve-image --name web ${name}`);
-	const { digest } = imagesView(view).registries[0]!.images[0]!;
 	expect(versions()).toEqual([]);
 	story.do(push('nginx:alpine'), 90);
-	expect(versions()).toEqual([`@${digest.slice(7, 14)}`]);
+	expect(versions()).toEqual(['old v1']);
+	const images = imagesView(view);
+	expect(ageOfImage(images, images.registries[0]!.images[0]!)).toBe('new');
+	story.do(`docker service scale -d web=2`);
+	expect(versions()).toEqual(['old v1', 'new v1']);
 });
 
 test('the registry shows when a tag no longer points to the image that a service is running', () => {

@@ -46,7 +46,9 @@ test('tasks on a node that is cut off go on running, and the diagram shows it', 
 	const there = replicas(story).nodeRows.find(({ mark }) => mark.machine === 'wrk1')!;
 	const all = [...there.tasks, ...there.history];
 	expect(all.map(({ lost }) => lost)).toContain('runs');
-	expect(all.map((task) => CLUSTER_TEXTS.en.replicas.line(task, story.world.view.now))).toContain('still running');
+	expect(all.map((task) => CLUSTER_TEXTS.en.replicas.line(task, story.world.view.now))).toContain(
+		'old copy, still running'
+	);
 });
 
 test('a manager is recognized whatever address it advertises, and its swarm disappears once its files are deleted', () => {

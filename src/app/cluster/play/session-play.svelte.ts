@@ -3,6 +3,7 @@ import { answerKey } from '../../../classroom/progress/progress.ts';
 import type { Prediction } from '../../../core/lesson/lesson-types.ts';
 import type { Move } from '../../../core/view/move.ts';
 import type { ClusterTexts } from '../../../languages/en/cluster.ts';
+import { ageOf } from '../../../languages/narration/age.ts';
 import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { useApp } from '../../state/app-state.svelte.ts';
@@ -12,10 +13,14 @@ import { useOfferedTerminals } from '../faults/offered-terminals.ts';
 import { isBusy } from '../faults/task-commands.ts';
 import { typeCommand } from '../faults/type-command.ts';
 import { commandOf, faultTextOf, typistFor } from './move-command.ts';
-import { EMPTY_MARGIN, questionMargin, drawnShapesOf, usesMargin, type Asked } from './step-margin.ts';
-
-/** How long a prediction's reasons stay if a goal is waiting to be drawn, in virtual ms. */
-const REASONS_MS = 12_000;
+import {
+	EMPTY_MARGIN,
+	questionMargin,
+	drawnShapesOf,
+	standingOfReasons,
+	usesMargin,
+	type Asked
+} from './step-margin.ts';
 
 /** Lets the rows type into a session's terminals, and show its lesson's step. Create it during component initialisation. */
 export class SessionPlay implements Play {
@@ -105,8 +110,13 @@ export class SessionPlay implements Play {
 		return { question, guess, result: verdictOf(session, guide.step, question) };
 	});
 
-	private readonly isResultNew = $derived.by(
-		() => this.session.now < (this.asked?.result?.at ?? Infinity) + REASONS_MS
+	/** The clock in whole seconds, so that the reasons aren't looked at in every frame. */
+	private readonly second = $derived.by(() => Math.floor(this.session.now / 1000) * 1000);
+	private readonly standing = $derived.by(
+		() => this.asked && standingOfReasons(this.asked, this.session.facts.cluster, this.second)
+	);
+	private readonly age = $derived.by(() =>
+		this.standing === 'dated' ? ageOf(this.second - this.asked!.result!.at!, this.app.settings.language) : undefined
 	);
 
 	readonly margin = $derived.by((): Margin | undefined => {
@@ -117,8 +127,10 @@ export class SessionPlay implements Play {
 		// The goals of a step that the learner has left aren't checked anymore.
 		if (steps?.[step]?.done && hasMovedOn({ steps }, step)) return EMPTY_MARGIN;
 		const shapes = drawnShapesOf(guide.step, guide.goals, steps?.[step]);
-		if (asked && (shapes.length === 0 || (asked.result ? this.isResultNew : asked.guess === undefined)))
-			return questionMargin(asked, session.facts.cluster, texts);
+		// Dated reasons make way for a goal.
+		const isUrgent = asked?.result ? this.standing === 'fresh' : asked?.guess === undefined;
+		if (asked && this.standing !== 'over' && (shapes.length === 0 || isUrgent))
+			return questionMargin(asked, session.facts.cluster, texts, this.age);
 		return { ...EMPTY_MARGIN, heading: shapes.length > 0 ? texts.play.goalHeading : '', shapes };
 	});
 

@@ -4,6 +4,8 @@ import type { PredictionResult } from '../../../core/lesson/questions/prediction
 import type { StepState } from '../../../core/lesson/run/runner.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import { sideIndexOf } from '../../../core/view/sides.ts';
+import { standingOf, type Standing } from '../../../core/view/lifetime.ts';
+import { isWanted } from '../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../../languages/en/cluster.ts';
 import type { DrawnShape, Margin, Pointer } from '../diagrams/play/play.ts';
 
@@ -27,11 +29,42 @@ export function drawnShapesOf(step: Step, goals: readonly number[], state: StepS
 	});
 }
 
-export function questionMargin({ question, guess, result }: Asked, cluster: ClusterView, texts: ClusterTexts): Margin {
+/** The reasons for a result end once the picture shows something else than that result. */
+export function standingOfReasons({ question, result }: Asked, cluster: ClusterView, now: number): Standing {
+	if (result?.at === undefined) return 'fresh';
+	const { at, targets, service } = question.point!;
+	const [name] = targets[result.came[0] ?? -1] ?? [];
+	const holds = {
+		side: () => cluster.partition.length > 0,
+		replica: () =>
+			cluster.requests.findLast((one) => one.stage === 'answered' && one.service === service)?.task === name,
+		node() {
+			const { tasks, services } = cluster.bestStore() ?? {};
+			return [...(tasks?.values() ?? [])].some(
+				(task) =>
+					isWanted(task) &&
+					services!.get(task.serviceId)?.name === service &&
+					cluster.machineOfNode(task.nodeId) === name
+			);
+		}
+	}[at];
+	// A result has no event of its own, so its time tells whether the last action came before it.
+	const { action } = cluster;
+	const seq = action && action.t > result.at ? action.seq - 1 : Infinity;
+	return standingOf({ t: result.at, seq }, cluster, now, { holds: name === undefined || holds() });
+}
+
+/** @param age how long ago the result came, if it isn't fresh */
+export function questionMargin(
+	{ question, guess, result }: Asked,
+	cluster: ClusterView,
+	texts: ClusterTexts,
+	age?: string
+): Margin {
 	const { at, targets } = question.point!;
 	const t = texts.play;
 	if (guess === undefined && at === 'replica')
-		return { ...EMPTY_MARGIN, heading: t.pick, replicas: new Map(targets.map(([name], index) => [name!, index])) };
+		return { ...EMPTY_MARGIN, replicas: new Map(targets.map(([name], index) => [name!, index])) };
 	const tasks = [...(cluster.bestStore()?.tasks.values() ?? [])];
 	const machinesOf = (names: string[]): string[] =>
 		at === 'replica' ? [cluster.machineOfNode(tasks.findLast(({ name }) => name === names[0])?.nodeId ?? '')] : names;
@@ -60,7 +93,7 @@ export function questionMargin({ question, guess, result }: Asked, cluster: Clus
 		for (const machine of machinesOf(targets[index]!))
 			if (pointer && !pointers.has(machine)) pointers.set(machine, pointer);
 	}
-	return { ...EMPTY_MARGIN, heading: guess === undefined ? t.pick : result ? t.why : '', pointers };
+	return { ...EMPTY_MARGIN, heading: guess === undefined ? t.pick : result ? t.why(age) : '', pointers };
 }
 
 /** Returns why a choice came true or didn't, longest first. */

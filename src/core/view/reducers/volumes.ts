@@ -13,6 +13,8 @@ export interface VolumeView {
 	isNew: boolean;
 	/** The last task that mounted the volume, such as 'db.1', and the mount's target path. */
 	user: { task: string; target: string } | undefined;
+	/** The IDs of the first task container that mounted the volume, and of the latest. */
+	mountedBy?: { first: string; last: string } | undefined;
 	/** Sequence number of the last event about this volume. */
 	seq: number;
 }
@@ -29,7 +31,7 @@ export function reduceVolume(machine: MachineView, event: Extract<SeenEvent, { t
 	}
 	const known = machine.volumes.get(name);
 	const isNew = (known?.isNew ?? true) && !hasData(content);
-	machine.volumes.set(name, { name, kind, content, isNew, user: known?.user, seq });
+	machine.volumes.set(name, { name, kind, content, isNew, user: known?.user, mountedBy: known?.mountedBy, seq });
 	// Look for containers that already use the volume, because an anonymous volume is only reported once it contains a
 	// database.
 	if (!known) for (const container of machine.containers.values()) recordVolumeUser(machine, container);
@@ -40,7 +42,9 @@ export function recordVolumeUser({ volumes }: MachineView, container: ContainerV
 	const task = taskOfContainer(container);
 	for (const { name, target } of task === '' ? [] : (container.mounts ?? [])) {
 		const volume = volumes.get(name);
-		if (volume) volume.user = { task, target };
+		if (!volume) continue;
+		volume.user = { task, target };
+		volume.mountedBy = { first: volume.mountedBy?.first ?? container.id, last: container.id };
 	}
 }
 

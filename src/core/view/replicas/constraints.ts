@@ -8,7 +8,7 @@ export interface Reservations {
 	resource: keyof ResourceAmount;
 	total: number;
 	/** `order` is the service's index, which determines its colour and pattern. */
-	parts: { order: number; amount: number }[];
+	parts: { service: string; order: number; amount: number }[];
 }
 
 /** Reservations matter once they take this share of a node. */
@@ -59,11 +59,15 @@ export function reservationsByNode(
 		);
 	const resource = fullest('cpus') > fullest('memory') ? 'cpus' : 'memory';
 	if (fullest(resource) < NOTICEABLE_SHARE) return new Map();
-	const orders = new Map(services.map(({ id, order }) => [id, order]));
+	const byId = new Map(services.map((service) => [service.id, service]));
 	return new Map(
 		known.map(({ id, resources }) => {
 			const parts = (byNode.get(id) ?? [])
-				.map(({ serviceId, reserved }) => ({ order: orders.get(serviceId) ?? 5, amount: reserved!.value[resource] }))
+				.map(({ serviceId, reserved }) => ({
+					service: byId.get(serviceId)?.name ?? '',
+					order: byId.get(serviceId)?.order ?? 5,
+					amount: reserved!.value[resource]
+				}))
 				.filter(({ amount }) => amount > 0)
 				.sort((a, b) => a.order - b.order);
 			return [id, { resource, total: resources!.value[resource], parts }];

@@ -1,23 +1,35 @@
 import type { ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import { groupBy } from '../group-by.ts';
+import { standingOf } from '../lifetime.ts';
 import { templateKey } from '../versions.ts';
 
-/** How long a task failure stays visible if the service has recovered. */
+/** How long a task failure stays visible if the service has recovered, and the user doesn't move on. */
 const STAYS_MS = 60_000;
+
+/** Returns true if an ended task is only left over from a slot that scaling down has removed. */
+export function isGivenUp(task: TaskSummary, { mode, replicas }: ServiceSummary, view: ClusterView): boolean {
+	if (mode !== 'replicated') return false;
+	if (replicas === 0 || task.desired === 'remove') return true;
+	const successor = view.successors.get(task.id);
+	if (successor === undefined) return false;
+	const { desired } = view.bestStore()?.tasks.get(successor) ?? view.gone.get(successor) ?? {};
+	return desired === 'remove';
+}
 
 /**
  * Returns the failed tasks that are still relevant to a service. A failure is dropped when:
  * - a newer version is deployed, unless that's a rollback,
  * - a replacement starts on the same node,
- * - it's over a minute old or from an earlier lesson step, and a replacement has started on another node, or
+ * - its slot has been removed,
+ * - a replacement has started on another node, and it's over a minute old or the user has moved on, or
  * - it's only reported after its replacement has started, as when a lost node comes back.
  */
 export function currentFailures(
 	service: ServiceSummary,
 	tasks: readonly TaskSummary[],
 	hasFailed: (task: TaskSummary) => boolean,
-	{ now, step }: Pick<ClusterView, 'now' | 'step'>
+	view: ClusterView
 ): TaskSummary[] {
 	const failed = new Set(tasks.filter(hasFailed));
 	if (failed.size === 0) return [];
@@ -30,7 +42,9 @@ export function currentFailures(
 	const slotOf = ({ slot, nodeId }: TaskSummary): string => (slot > 0 ? String(slot) : nodeId);
 	const slots = groupBy(tasks, slotOf);
 	return [...failed].filter((task) => {
-		const isRecent = now - task.stateAt <= STAYS_MS;
+		if (isGivenUp(task, service, view)) return false;
+		const failure = { t: task.stateAt, seq: view.seqOf(`task ${task.id}`) ?? Infinity };
+		const isRecent = standingOf(failure, view, view.now, { holds: view.now - task.stateAt <= STAYS_MS }) !== 'over';
 		if (templateKey(task) !== wanted) return isRecent && templateKey(task) === rolledBack;
 		if (lastOther && lastOther.createdAt > task.stateAt) return false;
 		const later = slots
@@ -42,7 +56,6 @@ export function currentFailures(
 			);
 		if (later.some(({ state, stateAt }) => state !== 'failed' && state !== 'rejected' && stateAt < task.stateAt))
 			return false;
-		if (task.stateAt < step.at && later.some((other) => !failed.has(other))) return false;
 		return later.length === 0 || (isRecent && later.every(({ nodeId }) => nodeId !== task.nodeId));
 	});
 }

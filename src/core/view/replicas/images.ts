@@ -5,7 +5,7 @@ import { groupBy } from '../group-by.ts';
 import { isEnded } from '../task-states.ts';
 import { imageName, shortDigest, taskOfContainer } from '../text/names.ts';
 import { runningContainers } from '../running.ts';
-import type { ReplicasViewModel, TaskMark } from './replicas.ts';
+import type { ReplicasViewModel } from './replicas.ts';
 
 /** The images on machines and in registries, which the Replicas diagram can optionally show. */
 export interface ImagesView {
@@ -85,12 +85,22 @@ export function relevantImages({ machines }: ImagesView, machine: string): Image
 	return [...machines.values()].flat().some(isOwn) ? all.filter(isOwn) : all;
 }
 
-/** Returns true if an image's name stands for another digest somewhere else. */
-export function isAmbiguous({ machines, registries }: ImagesView, image: ImageName): boolean {
-	const inRegistries = registries.flatMap(({ images, behind }) => [...images, ...behind.map((one) => one.image)]);
-	return [...[...machines.values()].flat(), ...inRegistries].some(
-		(other) => other.digest !== '' && other.digest !== image.digest && lastName(other) === lastName(image)
-	);
+/** Returns which image this is, if its name stands for another digest somewhere else. A registry's is the new one. */
+export function ageOfImage(
+	{ machines, registries }: ImagesView,
+	image: ImageName
+): 'old' | 'new' | 'other' | undefined {
+	const isNamesake = (other: ImageName): boolean => other.digest !== '' && lastName(other) === lastName(image);
+	const pushed = registries.flatMap(({ images }) => images).filter(isNamesake);
+	const inUse = [
+		...[...machines.values()].flat(),
+		...registries.flatMap(({ behind }) => behind.map((one) => one.image))
+	];
+	if ([...pushed, ...inUse.filter(isNamesake)].every(({ digest }) => digest === image.digest)) return undefined;
+	// Docker Hub's image of the same name, or those of two registries, have no order.
+	const hasHubs = [...machines.values()].flat().some((one) => isNamesake(one) && rank(one) === 2);
+	if (pushed.length !== 1 || hasHubs) return 'other';
+	return pushed[0]!.digest === image.digest ? 'new' : 'old';
 }
 
 const registryOf = (image: string): string => /^([^/.:]*[.:][^/]*)\//.exec(image)?.[1] ?? 'docker.io';
@@ -117,22 +127,11 @@ function loginsOf(view: ClusterView): LoginMark[] {
 	];
 }
 
-/** Adds the images to the Replicas diagram. A task that runs an outdated image gets its digest as its version. */
-export function withImages(model: ReplicasViewModel, view: ClusterView): ReplicasViewModel {
-	const images = imagesView(view);
-	const outdated = new Map(
-		runningImages(view)
-			.filter(({ image }) => images.registries.some((registry) => isOutdatedIn(registry.images, image)))
-			.map(({ task, image }) => [task, `@${shortDigest(image)}`])
-	);
-	const tagged = (task: TaskMark): TaskMark =>
-		task.version === '' && outdated.has(task.id)
-			? { ...task, version: outdated.get(task.id)!, isNewVersion: false }
-			: task;
-	const nodeRows =
-		outdated.size === 0 ? model.nodeRows : model.nodeRows.map((one) => ({ ...one, tasks: one.tasks.map(tagged) }));
-	return { ...model, nodeRows, images };
-}
+/** Adds the images to the Replicas diagram. */
+export const withImages = (model: ReplicasViewModel, view: ClusterView): ReplicasViewModel => ({
+	...model,
+	images: imagesView(view)
+});
 
 const isOutdatedIn = (registry: readonly ImageName[], image: ImageName): boolean =>
 	registry.some((held) => imageName(held) === imageName(image) && held.digest !== image.digest);
@@ -156,12 +155,12 @@ export function hasOldImage({ images }: ClusterView, reference: string, pulled: 
 }
 
 /** Returns the image of each running task, excluding images from Docker Hub. */
-function runningImages(view: ClusterView): (RegistryMark['behind'][number] & { task: string })[] {
+function runningImages(view: ClusterView): RegistryMark['behind'] {
 	const store = view.bestStore();
 	return [...view.machines.values()].flatMap(runningContainers).flatMap((container) => {
 		const task = store?.tasks.get(container.taskId);
 		const image = task && imageOfTask(task.image, container.digest);
 		const service = task?.state === 'running' && store?.services.get(task.serviceId)?.name;
-		return image && service ? [{ task: container.taskId, service, image }] : [];
+		return image && service ? [{ service, image }] : [];
 	});
 }

@@ -14,10 +14,11 @@ import { reservationsByNode, usedLabels, type Reservations } from './constraints
 import { downAt, nextBatchAt } from './countdowns.ts';
 import { managerLinks, type ManagerLink } from './links.ts';
 import type { Placement } from '../reducers/placements.ts';
-import { currentFailures } from './failures.ts';
+import { currentFailures, isGivenUp } from './failures.ts';
 import type { StoreView } from '../reducers/stores.ts';
 import { groupBy } from '../group-by.ts';
-import type { ImagesView } from './images.ts';
+import { hasOldImage, type ImagesView } from './images.ts';
+import { rulesOf, type Rule } from './rules.ts';
 import { conditionOf, isUnnoticed, markMachine, type MachineMark, type ShapeOf } from '../machine-mark.ts';
 import { isRunning, runningContainers, runningTasks } from '../running.ts';
 import { blockingSettings, fullNetworkOf, type FullNetwork, type Setting } from '../diagnosis/settings.ts';
@@ -78,6 +79,7 @@ export interface ServiceBand {
 	 * The running count in `docker service ls`, if it's misleading because it includes tasks on down nodes. Otherwise 0.
 	 */
 	counted: number;
+	rules: Rule[];
 	/** The settings that prevent the service's tasks from running. */
 	settings: Setting[];
 	/** The network that has no free address for the service's new tasks, if any. */
@@ -171,6 +173,10 @@ export interface TaskMark {
 	 * - 'unnoticed': it has stopped, but the managers haven't detected that.
 	 */
 	lost: '' | 'down' | 'runs' | 'unnoticed';
+	/** Set for both tasks while a slot runs twice, because the managers have replaced a task that they can't reach. */
+	copy?: 'old' | 'new';
+	/** Set for a service's running tasks while a tag stands for a newer image than one of them has. */
+	imageAge?: 'old' | 'new';
 	desired: TaskStateName;
 	/** The health status. '' if the task has no health check, or has ended for a reason other than being unhealthy. */
 	health: Health | '';
@@ -228,7 +234,9 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 	const tasks = [...(store?.tasks.values() ?? [])].filter((task) => task.serviceId !== '');
 	const index = indexOf(view, store, services, tasks);
 	const marks = tasks.map((task) => markTask(view, store, task, index));
-	const done = completedTasks(services, tasks);
+	markCopies(marks);
+	markImageAges(view, marks, tasks);
+	const done = completedTasks(services, tasks, view);
 	const bands = services.map((service) => bandOf(view, service, index, marks, done));
 	const failed = new Set(marks.filter(hasFailed).map(({ id }) => id));
 	const failures = services.flatMap((service) =>
@@ -253,6 +261,33 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 		visitors: visitorsStrips(view),
 		splitSeq: view.partition.length > 0 ? view.seqOf('partition') : undefined
 	};
+}
+
+function markCopies(marks: readonly TaskMark[]): void {
+	for (const old of marks.filter(({ lost, slot }) => lost === 'runs' && slot > 0)) {
+		const newer = marks.find(
+			({ name, state, lost, createdAt }) =>
+				name === old.name && createdAt > old.createdAt && (state === 'running' || lost === 'runs')
+		);
+		if (!newer) continue;
+		old.copy = 'old';
+		newer.copy ??= 'new';
+	}
+}
+
+/** @param tasks the marks' tasks, in the same order */
+function markImageAges(view: ClusterView, marks: readonly TaskMark[], tasks: readonly TaskSummary[]): void {
+	if (view.seenBy !== '' || view.images.registries.size + view.images.outside.size === 0) return;
+	const old = marks.filter(({ state, node }, i) => {
+		const { image, containerId } = tasks[i]!;
+		return (
+			state === 'running' && hasOldImage(view, image, view.machines.get(node)?.containers.get(containerId)?.digest)
+		);
+	});
+	const outdated = new Set(old.map(({ service, image }) => `${service} ${image}`));
+	for (const mark of marks)
+		if (mark.state === 'running' && outdated.has(`${mark.service} ${mark.image}`)) mark.imageAge = 'new';
+	for (const mark of old) mark.imageAge = 'old';
 }
 
 function abandonedIn(view: ClusterView): ReplicasViewModel['abandoned'] {
@@ -323,16 +358,18 @@ function hasNode(store: StoreView | undefined, taskId: string): boolean {
  * Returns the IDs of the tasks that completed successfully and weren't replaced, as with the `on-failure` restart
  * policy.
  */
-function completedTasks(services: ServiceSummary[], tasks: TaskSummary[]): ReadonlySet<string> {
+function completedTasks(services: ServiceSummary[], tasks: TaskSummary[], view: ClusterView): ReadonlySet<string> {
 	const newest = new Map<string, TaskSummary>();
-	const modes = new Map(services.map(({ id, mode }) => [id, mode]));
+	const byId = new Map(services.map((service) => [service.id, service]));
 	for (const task of tasks) {
-		if (modes.get(task.serviceId) !== 'replicated') continue;
+		if (byId.get(task.serviceId)?.mode !== 'replicated') continue;
 		const key = `${task.serviceId} ${task.slot}`;
 		const other = newest.get(key);
 		if (!other || isNewer(task, other)) newest.set(key, task);
 	}
-	return new Set([...newest.values()].filter(({ state }) => state === 'complete').map(({ id }) => id));
+	const isDone = (task: TaskSummary): boolean =>
+		task.state === 'complete' && !isGivenUp(task, byId.get(task.serviceId)!, view);
+	return new Set([...newest.values()].filter(isDone).map(({ id }) => id));
 }
 
 function isNewer(task: TaskSummary, other: TaskSummary): boolean {
@@ -579,6 +616,7 @@ function bandOf(
 		listed: listed.length,
 		isUnnoticed: listed.some(({ lost }) => lost === 'unnoticed'),
 		counted: countsDownNodes && isReplicated && listed.length < Math.min(counted, service.replicas) ? counted : 0,
+		rules: rulesOf(service),
 		settings: blockingSettings(service, all, view),
 		fullNetwork:
 			service.settings && own.some(({ state }) => state === 'new')

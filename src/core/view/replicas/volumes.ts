@@ -12,7 +12,7 @@ export interface VolumeMark {
 	kind: VolumeKind;
 	content: VolumeContent;
 	hasData: boolean;
-	/** True if the volume has never contained data. */
+	/** True if the volume has never contained data, and no task has come back to it. */
 	isNew: boolean;
 	/** True if another machine has a separate volume with the same name, and both contain data. */
 	isLocalCopy?: true;
@@ -33,7 +33,9 @@ export function volumesOn(view: ClusterView, where: string, services: readonly S
 	const machine = view.machines.get(where);
 	// A manager's view has no volumes, because managers don't track what's on the nodes' disks.
 	if (!machine || view.seenBy !== '') return [];
-	const marks = [...machine.volumes.values()].map(({ name, kind, content, isNew, user, seq: changed }): VolumeMark => {
+	const marks = [...machine.volumes.values()].map((volume): VolumeMark => {
+		const { name, kind, content, user, mountedBy, seq: changed } = volume;
+		const isNew = volume.isNew && mountedBy?.first === mountedBy?.last;
 		const lastUser = user?.task ?? '';
 		const users = usersOf(machine, name).map((container) => taskOfContainer(container) || container.name);
 		const order = services.find((service) => service.name === lastUser.replace(/\.\d+$/, ''))?.order;

@@ -8,6 +8,8 @@ export const images = {
 	title: 'Images',
 	none: 'No images',
 	/** Shown instead of a digest for an image that hasn't been pushed. */
+	/** Follows the name of an image whose tag has been pushed again. */
+	age: { old: 'old', new: 'new' },
 	notPushed: 'not pushed',
 	more: (n: number): string => `and ${n} more`,
 	registry: 'Registry',

@@ -40,11 +40,12 @@ export const play = {
 	side: (index: number): string => `Side ${String.fromCharCode(65 + index)}`,
 	choose: (name: string): string => `Predict ${name}`,
 	guess: ['your guess'],
-	why: 'Why',
+	/** @param age how long ago the result came, if it isn't fresh */
+	why: (age?: string): string => (age ? `Why, ${age}` : 'Why'),
 	happened: ['this one'],
 	about: (name: string, words: string): string => `${name}: ${words}`,
 	/** Puts one of the scheduler's verdicts into the past, because the rows have changed since it counted. */
-	past: (verdict: string): string => verdict.replace(/^has /, 'had '),
+	past: (verdict: string): string => verdict.replace(/(^| )has (?!failed)/g, '$1had '),
 	tied: (wordings: readonly string[]): string[] => [
 		...wordings.slice(0, 2).map((one) => `${one}: also in the tie`),
 		'tied'

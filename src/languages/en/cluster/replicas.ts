@@ -3,12 +3,34 @@ import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas/replicas.ts';
 import type { FullNetwork } from '../../../core/view/diagnosis/settings.ts';
 import type { Reservations } from '../../../core/view/replicas/constraints.ts';
-import { amountText, freeText, sideLetter } from '../../../core/view/text/findings.ts';
+import { amountText, freeText, reservedText, resourceText, sideLetter } from '../../../core/view/text/findings.ts';
+import type { Rule } from '../../../core/view/replicas/rules.ts';
+import { tagOf } from '../../../core/view/versions.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import { groupByState, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { batch, count, lasting, list, listSome } from './phrases.ts';
 import { chosen, verdict } from './verdicts.ts';
+
+function rule(one: Rule): string {
+	switch (one.kind) {
+		case 'role':
+			return `only on ${one.role}s`;
+		case 'hostname':
+			return `${one.isEqual ? 'only' : 'not'} on ${one.value}`;
+		case 'label':
+		case 'field':
+			return `${one.isEqual ? 'only' : 'not'} where ${one.key}=${one.value}`;
+		case 'spread':
+			return `spread evenly by ${one.key}`;
+		case 'max':
+			return `at most ${one.replicas} per node`;
+		case 'host port':
+			return `takes its node's port ${one.port}`;
+		case 'reserved':
+			return `reserves ${amountText(one.amount)} per task`;
+	}
+}
 
 export const replicas = {
 	name: 'Replicas diagram',
@@ -21,6 +43,29 @@ export const replicas = {
 	/** Names a side of a partition. */
 	side: (index: number): string => `side ${sideLetter(index)}`,
 	free: (reservations: Reservations): string => `${freeText(reservations)} free`,
+	/** The heading above the bars. */
+	reservations: ({ resource }: Reservations): string[] => [
+		`Reserved ${resource === 'cpus' ? 'CPU' : 'memory'}`,
+		'Reserved'
+	],
+	/** The caption of a large bar. */
+	reserved(one: Reservations): string[] {
+		const [used, total] = [reservedText(one), resourceText(one.resource, one.total)];
+		const share = `${one.parts.length > 0 ? used : 'none'} of ${total} reserved`;
+		return [...(one.resource === 'memory' ? [`Memory: ${share}`] : []), share, `${used} reserved`];
+	},
+	/** The words in a part of a large bar, and in the part that a waiting task would need. */
+	share: (service: string, size: string): string[] => [`${size} for ${service}`, `${service}: ${size}`, size],
+	lacking: (size: string): string[] => [`${size} won't fit`, `+ ${size}`, size],
+	rule,
+	rulesSentence: ({ name, rules }: ServiceBand): string => `Rules for ${name}: ${rules.map(rule).join(', ')}.`,
+	pending: (tasks: number): string => `${tasks} pending`,
+	/** Follows the count of a service that has old copies. */
+	oldCopies: (tasks: number): string => `and ${count(tasks, 'old copy', 'old copies')}`,
+	twiceSentence: ({ name, node }: TaskMark): string =>
+		`${name} is running twice: an old copy is still running on ${node}, which the managers can't reach.`,
+	/** Returns a task's version label, or which of a tag's images it has. */
+	version: ({ version, imageAge, image }: TaskMark): string => (imageAge ? `${imageAge} ${tagOf(image)}` : version),
 	verdict,
 	chosen,
 	refusedFor: (task: string, reason: string): string => `not for ${task}: ${reason}`,
@@ -56,14 +101,15 @@ export const replicas = {
 	},
 	/** Label before a stack's name. */
 	stack: 'Stack',
-	/** Shown after the replica count if the managers haven't yet detected that tasks have stopped. */
-	/** Follows a service's count while that includes tasks that have stopped unnoticed. */
+	noStack: 'Not in a stack',
+	/** Follows a service's count while that may include tasks that have stopped unnoticed. */
 	asListed: 'at the last report',
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
 	counted: ({ counted, wanted }: ServiceBand): string =>
 		`docker service ls says ${counted}/${wanted}: it counts tasks on nodes that are down.`,
 	/** The settings that aren't visible in a service's tasks. */
-	policies: ({ pace, logDriver }: ServiceBand): string[] => [
+	policies: ({ rules, pace, logDriver }: ServiceBand): string[] => [
+		...rules.map(rule),
 		...(pace
 			? [`updates ${batch(pace.parallelism)}${pace.delayMs > 0 ? `, ${lasting(pace.delayMs)} apart` : ''}`]
 			: []),
@@ -118,6 +164,8 @@ export const replicas = {
 		if (task.isPlain) return [task.isPaused ? 'paused' : 'container'];
 		const line = replicas.line(task, now);
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
+		if (task.copy === 'old') return ['old copy, still running', 'old copy'];
+		if (task.copy === 'new') return ['new copy'];
 		if (task.health === 'unhealthy') return [isEnded(task.state) ? 'stopped, unhealthy' : 'unhealthy', 'unhealthy'];
 		if (task.stopping && task.state !== 'lost') return ['stopping'];
 		if (task.health === 'starting') return ['not healthy yet', 'starting'];
@@ -126,11 +174,7 @@ export const replicas = {
 			case 'running':
 				return ['running'];
 			case 'pending':
-				return [
-					...(task.reserved && task.err ? [`needs ${amountText(task.reserved)}`] : []),
-					'needs a node',
-					'pending'
-				];
+				return ['pending'];
 			case 'lost':
 				return [{ runs: 'still running', unnoticed: 'stopped', down: 'lost' }[task.lost || 'down']];
 			case 'ready':
@@ -159,9 +203,10 @@ export const replicas = {
 			case 'missing':
 				return 'missing';
 			case 'lost':
+				if (task.copy === 'old') return 'old copy, still running';
 				return { runs: 'still running', unnoticed: 'not running', down: 'node down' }[task.lost || 'down'];
 			case 'pending':
-				return task.err || 'needs a node';
+				return task.err ? `pending: ${task.err}` : 'pending';
 			case 'running':
 				if (task.stopping) return 'stopping';
 				return `started ${ago}`;
@@ -187,7 +232,8 @@ export const replicas = {
 	label(task: TaskMark, now: number): string {
 		const health = task.health && `, ${replicas.health[task.health]}`;
 		const where = task.node === '' ? '' : ` on ${task.node}`;
-		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}, ${replicas.line(task, now)}${health}`;
+		const version = replicas.version(task);
+		return `${task.name}${version && ` ${version}`}${where}, ${replicas.line(task, now)}${health}`;
 	},
 	/** Describes a task's name, node and state, without its age. */
 	brief(task: TaskMark): string {
@@ -204,6 +250,7 @@ export const replicas = {
 		return `${replicas.tally(task)} ${isEnded(task.state) ? `${age} ago` : `for ${age}`}`;
 	},
 	why(task: TaskMark): string {
+		if (task.copy === 'old') return "it's an old copy: it has been replaced, but its container is still running";
 		if (task.lost === 'runs') return 'its container is still running, but no manager can tell';
 		if (task.lost === 'down') return 'its node is down, so this is the last thing that the managers heard';
 		if (task.lost === 'unnoticed') return "its container isn't running, but the managers haven't noticed yet";

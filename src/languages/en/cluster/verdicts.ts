@@ -1,5 +1,5 @@
 import type { NodeFinding, Refusal, SchedulerChoice } from '../../../core/trace-events.ts';
-import { isTieBroken, resourceText } from '../../../core/view/text/findings.ts';
+import { aroundChoice, groupCount, isTieBroken, refusalsIn, resourceText } from '../../../core/view/text/findings.ts';
 import { count } from './phrases.ts';
 
 function refused(refusal: Refusal): string[] {
@@ -9,6 +9,8 @@ function refused(refusal: Refusal): string[] {
 		case 'resources': {
 			if (refusal.lacks === 'generic') return [`not enough ${refusal.kind}`];
 			const left = resourceText(refusal.lacks, refusal.left);
+			const what = refusal.lacks === 'cpus' ? 'CPU' : 'memory';
+			if (parseFloat(left) === 0) return [`no ${what} left to reserve`, `no ${what} left`];
 			return [`only ${left} left to reserve`, `${left} left`];
 		}
 		case 'plugin':
@@ -32,8 +34,30 @@ function refused(refusal: Refusal): string[] {
 
 /** Says what the scheduler found on one node, longest first. */
 export function verdict(finding: NodeFinding, choice: SchedulerChoice | undefined, service: string): string[] {
-	const { refusal, failures, ofService, inAll, nodeId } = finding;
-	if (refusal) return refused(refusal);
+	const [first, second] = refusalsIn(finding);
+	if (first) {
+		const own = refused(first);
+		return second && first.filter !== 'available' ? [`${own[0]}, and ${refused(second)[0]}`, ...own] : own;
+	}
+	const own = suitable(finding, choice, service);
+	const inGroup = choice && finding.failures === 0 && groupCount(finding, choice);
+	if (!inGroup) return own;
+	const { group } = finding;
+	const has = `${group} has ${count(inGroup.tasks, 'task')} of ${service}`;
+	if (finding.nodeId === choice.nodeId) {
+		const why = inGroup.wentToFewest
+			? [`${has}, and no group has fewer`, `${group} has ${inGroup.tasks}: the fewest`]
+			: [`${group} is getting its share of ${service}`];
+		return [`${why[0]}; ${own[0]}`, ...why, ...own];
+	}
+	if (group === aroundChoice(choice).group) return own;
+	return inGroup.wentToFewest
+		? [has, `${group} has ${inGroup.tasks}`, ...own.slice(-1)]
+		: [`${group} gets its share separately`, 'other group'];
+}
+
+function suitable(finding: NodeFinding, choice: SchedulerChoice | undefined, service: string): string[] {
+	const { failures, ofService, inAll, nodeId } = finding;
 	const isChosen = choice?.nodeId === nodeId;
 	if (isChosen && choice.kind === 'global') return ['one task on every node', 'global'];
 	if (isChosen && choice.kind === 'only')

@@ -7,6 +7,7 @@ import type { ClusterTexts } from '../../en/cluster.ts';
 export const images: ClusterTexts['images'] = {
 	title: '镜像',
 	none: '没有镜像',
+	age: { old: '旧版', new: '新版' },
 	notPushed: '未推送',
 	more: (n: number): string => `还有 ${n} 个`,
 	registry: '镜像仓库',

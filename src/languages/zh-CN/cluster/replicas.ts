@@ -1,7 +1,9 @@
 import { errorText } from '../../../core/view/text/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas/replicas.ts';
-import { amountText, freeText, sideLetter } from '../../../core/view/text/findings.ts';
+import { amountText, freeText, reservedText, resourceText, sideLetter } from '../../../core/view/text/findings.ts';
+import type { Rule } from '../../../core/view/replicas/rules.ts';
+import { tagOf } from '../../../core/view/versions.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { groupByState, MAX_NAMES, STATES } from '../../../core/view/text/common.ts';
@@ -9,21 +11,55 @@ import { machine } from './machine.ts';
 import { batch, lasting, list, listSome, pad } from './phrases.ts';
 import { chosen, verdict } from './verdicts.ts';
 
+function rule(one: Rule): string {
+	switch (one.kind) {
+		case 'role':
+			return `只在${one.role === 'manager' ? '管理' : '工作'}节点上运行`;
+		case 'hostname':
+			return `${one.isEqual ? '只' : '不'}在 ${one.value} 上运行`;
+		case 'label':
+		case 'field':
+			return `${one.isEqual ? '只用' : '不用'} ${one.key}=${one.value} 的节点`;
+		case 'spread':
+			return `按 ${one.key} 均匀分布`;
+		case 'max':
+			return `每个节点最多 ${one.replicas} 个副本`;
+		case 'host port':
+			return `独占节点的 ${one.port} 端口`;
+		case 'reserved':
+			return `每个任务预留 ${amountText(one.amount)}`;
+	}
+}
+
 export const replicas: ClusterTexts['replicas'] = {
 	name: '副本图',
-	wanted: () => ['管理节点的期望', '期望'],
+	wanted: () => ['期望状态', '期望'],
 	leaderless: ['没有领导者，什么都改不了', '没有领导者'],
 	noServices: '还没有服务',
 	noSwarm: '还没有集群',
 	noManagers: '已没有管理节点',
 	side: (index) => `${sideLetter(index)} 侧`,
 	free: (reservations) => `剩余 ${freeText(reservations)}`,
+	reservations: ({ resource }) => [resource === 'cpus' ? '已预留的 CPU' : '已预留的内存', '已预留'],
+	reserved(one) {
+		const used = one.parts.length > 0 ? `已预留 ${reservedText(one)}` : '还没有预留';
+		return [`${one.resource === 'memory' ? '内存' : ''}共 ${resourceText(one.resource, one.total)}，${used}`, used];
+	},
+	share: (service, size) => [`${service} 预留 ${size}`, `${service}：${size}`, size],
+	lacking: (size) => [`${size} 放不下`, `+ ${size}`, size],
+	rule,
+	rulesSentence: ({ name, rules }) => `服务 ${name} 的规则：${rules.map(rule).join('，')}。`,
+	pending: (tasks) => `${tasks} 个任务等待中`,
+	oldCopies: (tasks) => `另有 ${tasks} 个旧副本`,
+	twiceSentence: ({ name, node }) => `${name} 同时运行着两份：管理节点联系不上 ${node}，那里的旧副本仍在运行。`,
+	version: ({ version, imageAge, image }) =>
+		imageAge ? `${imageAge === 'old' ? '旧' : '新'}的 ${tagOf(image)}` : version,
 	verdict,
 	chosen,
 	refusedFor: (task, reason) => `${task} 不能放在这里：${reason}`,
 	goesTo: (node) => `分配给 ${node}`,
 	tagged: (tasks, tag) => `${listSome(tasks).trimEnd()}：${tag}`,
-	downIn: (ms) => [`没有心跳，${lasting(ms)}后标记为 Down`, `${lasting(ms)}后 Down`],
+	downIn: (ms) => [`没有心跳，${lasting(ms)}后标记为 Down`, `${lasting(ms)}后标记为 Down`, `${lasting(ms)}后下线`],
 	nextIn: (ms) => [`${lasting(ms)}后轮到下一批`, `${lasting(ms)}后继续`, lasting(ms)],
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>
@@ -42,10 +78,12 @@ export const replicas: ClusterTexts['replicas'] = {
 		return [`完成 ${slots.filter(({ state }) => state === 'complete').length}/${wanted}`];
 	},
 	stack: 'Stack',
-	asListed: '以最近一次上报为准',
+	noStack: '不属于 Stack',
+	asListed: '上次上报的数据',
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
 	counted: ({ counted, wanted }) => `docker service ls 显示 ${counted}/${wanted}，因为它把下线节点上的任务也算在内。`,
-	policies: ({ pace, logDriver }: ServiceBand): string[] => [
+	policies: ({ rules, pace, logDriver }: ServiceBand): string[] => [
+		...rules.map(rule),
 		...(pace ? [`${batch(pace.parallelism, '更新')}${pace.delayMs > 0 ? `，间隔 ${lasting(pace.delayMs)}` : ''}`] : []),
 		...(logDriver ? [`日志驱动 ${logDriver}`] : [])
 	],
@@ -92,6 +130,8 @@ export const replicas: ClusterTexts['replicas'] = {
 		if (task.isPlain) return [task.isPaused ? '已暂停' : '容器'];
 		const line = replicas.line(task, now);
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
+		if (task.copy === 'old') return ['旧副本，仍在运行', '旧副本'];
+		if (task.copy === 'new') return ['新副本'];
 		if (task.health === 'unhealthy') return [isEnded(task.state) ? '不健康，已停止' : '不健康', '不健康'];
 		if (task.stopping && task.state !== 'lost') return ['正在停止'];
 		if (task.health === 'starting') return ['等待健康检查', '启动中'];
@@ -100,7 +140,7 @@ export const replicas: ClusterTexts['replicas'] = {
 			case 'running':
 				return ['运行中'];
 			case 'pending':
-				return [...(task.reserved && task.err ? [`需要 ${amountText(task.reserved)}`] : []), '等待分配节点', '等待中'];
+				return ['等待中'];
 			case 'lost':
 				return [{ runs: '仍在运行', unnoticed: '已停止', down: '失联' }[task.lost || 'down']];
 			case 'ready':
@@ -129,9 +169,10 @@ export const replicas: ClusterTexts['replicas'] = {
 			case 'missing':
 				return '缺失';
 			case 'lost':
+				if (task.copy === 'old') return '旧副本，仍在运行';
 				return { runs: '仍在运行', unnoticed: '没有运行', down: '节点失联' }[task.lost || 'down'];
 			case 'pending':
-				return task.err || '等待分配节点';
+				return task.err ? `等待中：${task.err}` : '等待中';
 			case 'running':
 				if (task.stopping) return '正在停止';
 				return `${ago}启动`;
@@ -161,7 +202,8 @@ export const replicas: ClusterTexts['replicas'] = {
 	label(task: TaskMark, now: number): string {
 		const health = task.health && `，${replicas.health[task.health]}`;
 		const where = task.node === '' ? '' : `，在 ${task.node} 上`;
-		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}，${replicas.line(task, now)}${health}`;
+		const version = replicas.version(task);
+		return `${task.name}${version && ` ${version}`}${where}，${replicas.line(task, now)}${health}`;
 	},
 	brief(task: TaskMark): string {
 		const where = task.node === '' ? '' : `，在 ${task.node} 上`;
@@ -175,6 +217,7 @@ export const replicas: ClusterTexts['replicas'] = {
 		return `${replicas.tally(task)}，${isEnded(task.state) ? `${age}前` : `已持续 ${age}`}`;
 	},
 	why(task: TaskMark): string {
+		if (task.copy === 'old') return '这是旧副本：任务已被接替，但容器仍在运行';
 		if (task.lost === 'runs') return '容器仍在运行，但管理节点无从得知';
 		if (task.lost === 'down') return '节点已经离线，这是管理节点最后得知的状态';
 		if (task.lost === 'unnoticed') return '容器没有在运行，但管理节点还没有发现';

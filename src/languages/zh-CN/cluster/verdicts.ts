@@ -1,5 +1,6 @@
 import type { NodeFinding, Refusal, SchedulerChoice } from '../../../core/trace-events.ts';
-import { isTieBroken, resourceText } from '../../../core/view/text/findings.ts';
+import { aroundChoice, groupCount, isTieBroken, refusalsIn, resourceText } from '../../../core/view/text/findings.ts';
+import { pad } from './phrases.ts';
 
 function refused(refusal: Refusal): string[] {
 	switch (refusal.filter) {
@@ -8,6 +9,8 @@ function refused(refusal: Refusal): string[] {
 		case 'resources': {
 			if (refusal.lacks === 'generic') return [`${refusal.kind} 不够`];
 			const left = resourceText(refusal.lacks, refusal.left);
+			const what = refusal.lacks === 'cpus' ? 'CPU ' : '内存';
+			if (parseFloat(left) === 0) return [`${what}已经全部被预留`, `${what}已满`];
 			return [`只剩 ${left} 可以预留`, `只剩 ${left}`];
 		}
 		case 'plugin':
@@ -30,14 +33,42 @@ function refused(refusal: Refusal): string[] {
 }
 
 export function verdict(finding: NodeFinding, choice: SchedulerChoice | undefined, service: string): string[] {
-	const { refusal, failures, ofService, inAll, nodeId } = finding;
-	if (refusal) return refused(refusal);
+	const [first, second] = refusalsIn(finding);
+	if (first) {
+		const own = refused(first);
+		return second && first.filter !== 'available'
+			? [`${own[0]}，而且${pad(refused(second)[0]!).trimEnd()}`, ...own]
+			: own;
+	}
+	const own = suitable(finding, choice, service);
+	const inGroup = choice && finding.failures === 0 && groupCount(finding, choice);
+	if (!inGroup) return own;
+	const { group } = finding;
+	const has = `${group} 已有 ${inGroup.tasks} 个 ${service} 任务`;
+	if (finding.nodeId === choice.nodeId) {
+		const why = inGroup.wentToFewest
+			? [`${has}，是最少的一组`, `${group} 已有 ${inGroup.tasks} 个任务：最少`]
+			: [`${group} 这一组还没分够`];
+		return [`${why[0]}；${own[0]}`, ...why, ...own];
+	}
+	if (group === aroundChoice(choice).group) return own;
+	return inGroup.wentToFewest
+		? [has, `${group} 已有 ${inGroup.tasks} 个任务`, ...own.slice(-1)]
+		: [`${group} 这一组另外分配`, '另一组'];
+}
+
+function suitable(finding: NodeFinding, choice: SchedulerChoice | undefined, service: string): string[] {
+	const { failures, ofService, inAll, nodeId } = finding;
 	const isChosen = choice?.nodeId === nodeId;
 	if (isChosen && choice.kind === 'global') return ['每个节点一个任务', '全局服务'];
 	if (isChosen && choice.kind === 'only') return [finding.group ? '这一组里唯一合适的节点' : '唯一合适的节点', '合适'];
 	if (failures > 0) return [`${service} 在这里失败了 ${failures} 次`, `失败 ${failures} 次`];
 	const total = choice && isTieBroken(choice) ? `，总共 ${inAll} 个` : '';
-	const numbers = [`已有 ${ofService} 个 ${service} 任务${total}`, `已有 ${ofService} 个${total}`, String(ofService)];
+	const numbers = [
+		`已有 ${ofService} 个 ${service} 任务${total}`,
+		`已有 ${ofService} 个任务${total}`,
+		String(ofService)
+	];
 	if (!isChosen) return numbers;
 	if (choice.kind === 'random') return [`${numbers[0]}：并列，随机选中`, `${numbers[1]}：随机选中`, '随机选中', '随机'];
 	if (choice.kind === 'turn') return [`${numbers[0]}：轮到它了`, `${numbers[1]}：轮到它了`, '轮到它了'];

@@ -33,6 +33,7 @@ export function layoutProblems(layout: ReplicasLayout): string[] {
 		...rows.map((row) => ({ ...row, text: row.scene.node.mark.machine })),
 		{ ...panel, text: 'the panel' },
 		...registries.map((sheet) => ({ ...sheet, text: sheet.key })),
+		...layout.headings,
 		...frame.splits.map(({ label }) => label)
 	];
 	const problems = problemsWithin({ x: 0, y: 0, width, height, text: 'the picture' }, boxes);

@@ -3,18 +3,22 @@ import { isEnded } from '../../../../core/view/task-states.ts';
 
 /**
  * The style of a task's box. 'updated' is a running task with its service's current version, while there are others.
- * 'over' is one that is stopping, has stopped, or is lost. 'ghost' is a replica that isn't running.
+ * 'over' is one that was lost with its machine, and 'stopped' one that is stopping or has stopped. 'old' is still running,
+ * although it has been replaced. 'ghost' is a replica that isn't running.
  */
-export type TaskStyle = 'coming' | 'running' | 'updated' | 'done' | 'over' | 'failed' | 'ghost' | 'plain';
+export type TaskStyle =
+	'coming' | 'running' | 'updated' | 'done' | 'over' | 'stopped' | 'old' | 'failed' | 'ghost' | 'plain';
 
-export function taskStyle({ state, lost, health, isPlain, stopping, version, isNewVersion }: TaskMark): TaskStyle {
-	if (lost === 'runs') return 'running';
+export function taskStyle(task: TaskMark): TaskStyle {
+	const { state, lost, copy, health, isPlain, stopping, version, isNewVersion, imageAge } = task;
+	if (lost === 'runs') return copy === 'old' ? 'old' : 'running';
 	if (state === 'failed' || state === 'rejected' || health === 'unhealthy') return 'failed';
 	if (state === 'complete') return 'done';
-	if (state === 'lost' || stopping || isEnded(state)) return 'over';
+	if (state === 'lost') return 'over';
+	if (stopping || isEnded(state)) return 'stopped';
 	if (isPlain) return 'plain';
 	if (state !== 'running') return 'coming';
-	return version !== '' && isNewVersion ? 'updated' : 'running';
+	return (imageAge ? imageAge === 'new' : version !== '' && isNewVersion) ? 'updated' : 'running';
 }
 
 /** How far a task has come on its way to running, from 0 to 1. */

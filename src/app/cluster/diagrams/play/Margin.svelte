@@ -1,6 +1,6 @@
 <!--
-	@component Draws a prediction's choices and reasons, or a goal's outlines, beside the rows. A goal is green, round and
-	unbroken, and has a flag, so that it can't be taken for a task.
+	@component Draws a prediction's choices and reasons, or a goal's outlines, beside the rows. A goal is round and
+	unbroken, and has a flag, so that it can't be taken for a task. It turns green once it's reached.
 -->
 <script lang="ts">
 	import { tick } from 'svelte';
@@ -74,7 +74,7 @@
 			role="graphics-symbol"
 			aria-label={t.reason(machine, pointer)}
 		>
-			<rect class="reason" class:guess={pointer.isGuess} {...box} rx="6" />
+			<rect class={['reason', { guess: pointer.isGuess, right: pointer.isRight }]} {...box} rx="6" />
 			{#if pointer.isRight}{@render sign(ICONS.check, box)}{/if}
 			<Labels {labels} />
 		</g>
@@ -88,6 +88,7 @@
 {/each}
 {#each layout.shapes as { shape, isFilled, cells, labels, ...box }, i (i)}
 	<g
+		class="shape"
 		class:filled={isFilled}
 		data-mark="goal {i}"
 		data-filled={isFilled}
@@ -136,15 +137,23 @@
 	}
 
 	.guess {
-		fill: var(--honey-soft);
-		stroke: var(--honey-ink);
+		stroke: var(--ink-3);
+	}
+
+	.right {
+		fill: var(--ok-soft);
+		stroke: var(--ok-ink);
+	}
+
+	.shape:not(.filled) {
+		--goal: var(--ink-2);
 	}
 
 	.sign,
 	.goal,
 	circle {
 		fill: none;
-		stroke: var(--ok-ink);
+		stroke: var(--goal, var(--ok-ink));
 		stroke-width: 1.5;
 	}
 
@@ -163,7 +172,7 @@
 	}
 
 	.full {
-		fill: var(--ok-ink);
+		fill: var(--goal, var(--ok-ink));
 	}
 
 	.choice:focus-visible,

@@ -64,7 +64,8 @@ export function marginLayout(
 		const labels = lines.map((line, i) =>
 			labelAt(line, left, middle + (i - (lines.length - 1) / 2) * LINE, font, pointer.tone)
 		);
-		return { machine, pointer, x, y: row.y, width, height: row.height, labels };
+		const height = Math.min(row.height, Math.max(1, lines.length) * LINE + 10);
+		return { machine, pointer, x, y: middle - height / 2, width, height, labels };
 	}
 
 	function placeShape(shape: DrawnShape, box: Box): PlacedShape {
@@ -83,7 +84,13 @@ export function marginLayout(
 			y: middle,
 			isFilled: i < present
 		}));
-		const label = labelAt(text, box.x + SIGN + 2 + cells.length * PITCH, middle, STRONG, 'good');
+		const label = labelAt(
+			text,
+			box.x + SIGN + 2 + cells.length * PITCH,
+			middle,
+			STRONG,
+			isFilled(shape) ? 'good' : 'ink'
+		);
 		return { ...box, shape, isFilled: isFilled(shape), cells, labels: [label] };
 	}
 
@@ -91,7 +98,7 @@ export function marginLayout(
 	const spare = frame.rows.find(({ node }) => shapes.every((one) => one.node !== node.mark.machine)) ?? frame.rows[0];
 	return {
 		heading:
-			headings.height > 0 && heading
+			headings.height > 0 && heading && pointers.size + shapes.length > 0
 				? [labelAt(heading, x, headings.y + headings.height / 2 - 1, sans(11.5, 600), 'quiet')]
 				: [],
 		pointers: [...pointers].flatMap(([machine, pointer]) => {

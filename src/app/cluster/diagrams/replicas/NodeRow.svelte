@@ -7,6 +7,7 @@
 	import { translate } from '../motion.ts';
 	import Row from '../rows/Row.svelte';
 	import type { RowHead } from '../rows/row-head.ts';
+	import { LARGE_METER } from './meters.ts';
 	import type { PlacedRow } from './row-layout.ts';
 	import { CYLINDER } from './seats.ts';
 
@@ -31,21 +32,28 @@
 <g>
 	<Row {row} {head} subtitles={scene.subtitles} {label} emphasis={scene.emphasis} {moves} {reduced}>
 		{#if meter}
+			{@const isLarge = meter.height >= LARGE_METER}
 			<g transform={translate(meter)} data-meter>
 				<rect class="trough" width={meter.width} height={meter.height} />
 				{#each meter.parts as { x, width, order }, i (i)}
-					{@const { fill, pattern } = serviceStyle(order)}
-					<rect class="part" {x} {width} height={meter.height} style:fill />
-					{#if pattern}<rect {x} {width} height={meter.height} fill="url(#{patterns}-{pattern})" />{/if}
+					{@const { fill, soft, pattern } = serviceStyle(order)}
+					{#if isLarge}
+						<rect {x} {width} height={meter.height} style:fill={soft} style:stroke={fill} />
+					{:else}
+						<rect class="part" {x} {width} height={meter.height} style:fill />
+						{#if pattern}<rect {x} {width} height={meter.height} fill="url(#{patterns}-{pattern})" />{/if}
+					{/if}
 				{/each}
 				<rect class="edge" width={meter.width} height={meter.height} />
 				{#if meter.lacking}<rect
 						class="lacking"
+						class:large={isLarge}
 						x={meter.lacking.x}
 						y="-2"
 						width={meter.lacking.width}
 						height={meter.height + 4}
 					/>{/if}
+				<Labels labels={meter.labels} />
 			</g>
 		{/if}
 		{#if sign}<path
@@ -111,6 +119,11 @@
 		stroke: var(--bad-ink);
 		stroke-width: 1.4;
 		stroke-dasharray: 3 2;
+	}
+
+	.large {
+		fill: var(--bad-soft);
+		fill-opacity: 0.75;
 	}
 
 	path {

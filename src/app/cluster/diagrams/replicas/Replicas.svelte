@@ -26,7 +26,9 @@
 		images = false,
 		still,
 		recent,
+		subject,
 		isAsked,
+		hidesDiagnosis,
 		hasTerminal = true,
 		onpick,
 		onmenu
@@ -59,7 +61,7 @@
 	{form}
 	{narrow}
 	{onpick}
-	textAlternative={() => replicasText(view, language, { moment, isAsked, now: countdownNow })}
+	textAlternative={() => replicasText(view, language, { moment, subject, isAsked, hidesDiagnosis, now: countdownNow })}
 >
 	{#snippet drawn(size)}
 		<ReplicasDiagram
@@ -70,7 +72,9 @@
 			size={form === 'low' ? 'focus' : size}
 			still={still && frames && { ...still, frames }}
 			{recent}
+			{subject}
 			{isAsked}
+			{hidesDiagnosis}
 			{language}
 			onfocus={onpick}
 			{onmenu}

@@ -6,11 +6,13 @@
 	import { groupBy } from '../../../../core/view/group-by.ts';
 	import type { Moment } from '../../../../core/view/moments/story.ts';
 	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
+	import { isAside, NO_SUBJECT, type Subject } from '../../../../core/view/subject.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { replicasSentence } from '../../../../languages/narration/replicas-text.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { inBatches } from '../frame/in-batches.svelte.ts';
+	import Labels from '../glyphs/Labels.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import type { Box } from '../layout/boxes.ts';
 	import { IMAGES } from '../lazy.ts';
@@ -29,6 +31,9 @@
 	interface Props extends DrawingProps<ReplicasViewModel> {
 		/** True while a prediction is open, whose answer the diagram mustn't explain. */
 		isAsked?: boolean | undefined;
+		/** True until a puzzle's first attempt. */
+		hidesDiagnosis?: boolean | undefined;
+		subject?: Subject | undefined;
 		/** The moments that have only just happened. */
 		recent?: readonly Moment[] | undefined;
 	}
@@ -44,12 +49,29 @@
 	/** A task that appears within this many virtual ms of its creation comes along the wire. */
 	const FRESH_MS = 2000;
 
-	let { view, now, speed, playing, size, language, still, recent, isAsked = false, onfocus, onmenu }: Props = $props();
+	let {
+		view,
+		now,
+		speed,
+		playing,
+		size,
+		language,
+		still,
+		recent,
+		subject: given,
+		isAsked = false,
+		hidesDiagnosis = false,
+		onfocus,
+		onmenu
+	}: Props = $props();
 	const uid = $props.id();
 	// svelte-ignore state_referenced_locally
 	const space = new RowSpace(size, () => still?.frames ?? [view]);
 	const { motion } = space;
 	let texts = $derived(CLUSTER_TEXTS[language]);
+	/** The subject only counts as changed if its services have. */
+	let featured = $derived(given?.services.join(' ') ?? '');
+	let subject = $derived({ ...NO_SUBJECT, services: featured.split(' ').filter(Boolean) });
 	let textNow = $derived(coarseTime(now, speed));
 	let isTimed = $derived(dependsOnTime(view));
 	let sceneNow = $derived(isTimed ? textNow : view.now);
@@ -59,20 +81,24 @@
 		const waiting = view.waiting.filter(
 			(task) => !isHurried || task.err !== '' || sceneNow - task.createdAt >= NOTICEABLE_MS
 		);
-		return sceneOf({ ...view, waiting }, { now: sceneNow, texts, recent, isAsked });
+		return sceneOf({ ...view, waiting }, { now: sceneNow, texts, recent, subject, isAsked, hidesDiagnosis });
 	});
 	/** The scenes of a story's moments, by their index. */
 	let frames = $derived(
 		still?.moments.map((moment, i) =>
-			moment.diagram === 'replicas' ? sceneOf(still.frames[i]!, { now: moment.at.t, texts, moment }) : undefined
+			moment.diagram === 'replicas'
+				? sceneOf(still.frames[i]!, { now: moment.at.t, texts, moment, subject })
+				: undefined
 		)
 	);
 	let details = $derived(IMAGES.loaded);
 	let images = $derived(view.images && details?.imagePlacer(view.images, texts));
 
-	/** Only the first service shows its minus and plus at rest. */
+	/** Only the subject, or else the first service, shows its minus and plus at rest. */
 	let scaled = $derived(
-		space.play?.offers('scale') ? view.services.find(({ mode }) => mode === 'replicated')?.id : undefined
+		space.play?.offers('scale')
+			? view.services.find(({ mode, name }) => mode === 'replicated' && !isAside(subject, name))?.id
+			: undefined
 	);
 
 	/** The last layout's form. It only gets roomier again when the situation changes, so it doesn't flicker as tasks come and go. */
@@ -88,7 +114,9 @@
 			running >= wanted,
 			update?.state
 		]);
-		const situation = still ? 'story' : [width, height, aside, language, view.nodeRows.length, !images, wants].join();
+		const situation = still
+			? 'story'
+			: [width, height, aside, language, view.nodeRows.length, !images, featured, wants].join();
 		const fromForm = situation === last.situation && !still ? last.form : 0;
 		const clusters = shown ? still!.frames : undefined;
 		const placed = replicasLayout(scenes, { ...space.box, texts, images, fromForm, clusters, scaled })(scene);
@@ -151,7 +179,7 @@
 {:else}
 	<Rows
 		view="replicas"
-		sentence={replicasSentence(view, language, { isAsked })}
+		sentence={replicasSentence(view, language, { subject, isAsked, hidesDiagnosis })}
 		{space}
 		frame={layout.frame}
 		height={layout.height}
@@ -166,6 +194,7 @@
 		{onmenu}
 	>
 		<Patterns id={uid} />
+		<g aria-hidden="true"><Labels labels={layout.headings} /></g>
 		<WantedPanel panel={layout.panel} {texts} patterns={uid} />
 		{#each layout.rows as row (row.key)}
 			<NodeRow {row} head={layout.frame.head} {texts} {moves} reduced={motion.reduced} patterns={uid} />

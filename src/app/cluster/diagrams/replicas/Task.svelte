@@ -20,7 +20,7 @@
 	}
 
 	let { place, label, moves, reduced, routeOf, patterns }: Props = $props();
-	let { task, width, height, labels, iconX, emphasis, hasRing } = $derived(place);
+	let { task, width, height, labels, iconX, emphasis, hasRing, size } = $derived(place);
 	let look = $derived(taskStyle(task));
 </script>
 
@@ -29,6 +29,7 @@
 	transform={translate(place)}
 	data-mark="{task.isPlain ? 'container' : 'task'} {task.id}"
 	data-task={task.isPlain ? undefined : task.id}
+	data-service={task.service || undefined}
 	data-state={task.isPlain ? undefined : task.state}
 	data-seq={task.seq}
 	data-machine={task.node || undefined}
@@ -41,7 +42,16 @@
 		{#if hasRing}
 			<rect class="glow" x="-2" y="-2" width={width + 4} height={height + 4} rx={Math.min(6, height / 3)} />
 		{/if}
-		<TaskBox {width} {height} {look} order={task.order} progress={progressOf(task)} {labels} {patterns} />
+		<TaskBox
+			{width}
+			{height}
+			{look}
+			order={task.order}
+			progress={progressOf(task)}
+			{labels}
+			isQuiet={size === 'small' && emphasis !== 'subject'}
+			{patterns}
+		/>
 		{#if iconX !== undefined}
 			<g class="icon" transform="translate({iconX} {height / 2}) scale(.85)"
 				><StateIcon state={task.state} health={task.health} /></g

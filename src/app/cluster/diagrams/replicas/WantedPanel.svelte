@@ -46,6 +46,7 @@
 		aria-label={[
 			band.name,
 			texts.replicas.run(band),
+			...band.rules.map(texts.replicas.rule),
 			...(band.update ? [texts.replicas.updating(band.update)] : [])
 		].join(texts.comma)}
 	>
@@ -72,7 +73,6 @@
 	.leaderless .sheet {
 		fill: var(--sunk);
 		stroke: var(--bad-ink);
-		stroke-dasharray: 4 3;
 	}
 
 	.no-swarm .sheet {

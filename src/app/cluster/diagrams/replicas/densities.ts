@@ -8,15 +8,28 @@ export interface Density {
 	gap: number;
 	/** True if a full row leaves out its tasks' versions and words, so that they keep their names. */
 	isTerse?: true;
+	/** What differs for the subject's tasks, and for those of other services, if the picture has a subject. */
+	large?: Pick<Density, 'px' | 'task'>;
+	small?: Pick<Density, 'label' | 'px' | 'task'>;
 }
+
+const CELL = { label: 'none', px: 11, task: 10 } as const;
 
 /** From the roomiest to the densest. */
 export const DENSITIES: readonly Density[] = [
-	{ label: 'name', px: 12, task: 24, gap: 5 },
-	{ label: 'name', px: 11.5, task: 20, gap: 4 },
-	{ label: 'name', px: 11, task: 17, gap: 3 },
+	{ label: 'name', px: 12, task: 24, gap: 5, large: { px: 14, task: 30 }, small: { label: 'name', px: 11, task: 17 } },
+	{
+		label: 'name',
+		px: 11.5,
+		task: 20,
+		gap: 4,
+		large: { px: 13, task: 24 },
+		small: { label: 'name', px: 11, task: 16 }
+	},
+	{ label: 'name', px: 11, task: 17, gap: 3, large: { px: 12, task: 20 }, small: { label: 'name', px: 11, task: 15 } },
 	{ label: 'name', px: 11, task: 15, gap: 2, isTerse: true },
-	{ label: 'slot', px: 11, task: 15, gap: 2 },
-	{ label: 'none', px: 11, task: 10, gap: 2 },
+	{ label: 'name', px: 11, task: 15, gap: 2, isTerse: true, small: CELL },
+	{ label: 'slot', px: 11, task: 15, gap: 2, small: CELL },
+	{ ...CELL, gap: 2 },
 	{ label: 'none', px: 11, task: 5, gap: 1.5 }
 ];

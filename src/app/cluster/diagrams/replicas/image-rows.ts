@@ -1,7 +1,7 @@
 // Lays out images and passwords as chips: in the machines' rows, and on the registries' sheets below the panel.
 import type { ImageName } from '../../../../core/trace-events.ts';
 import {
-	isAmbiguous,
+	ageOfImage,
 	lastName,
 	relevantImages,
 	type ImagesView,
@@ -46,7 +46,9 @@ export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): Imag
 	function imageChips(all: readonly ImageName[], most: number, where: string, width: number, isShort: boolean): Chip[] {
 		const shown = all.slice(0, most).map((image, i) => {
 			const name = isShort ? lastName(image) : imageName(image);
-			const detail = image.digest === '' ? t.notPushed : isAmbiguous(view, image) ? `@${shortDigest(image)}` : '';
+			const age = ageOfImage(view, image);
+			const detail =
+				image.digest === '' ? t.notPushed : age === 'other' ? `@${shortDigest(image)}` : age ? t.age[age] : '';
 			return chip(`${where} ${i}`, 'image', t.label(image, where), [name, NAME], detail, width);
 		});
 		const more = all.length - shown.length;
@@ -92,7 +94,7 @@ function chip(
 	const labels = linesIn(text, room, font).map((line, i) => labelAt(line, CHIP.left, middleOf(i), font, tone));
 	let lines = labels.length;
 	if (detail !== '') {
-		const detailFont = detail.startsWith('@') ? NAME : sans(11);
+		const detailFont = detail.startsWith('@') ? NAME : sans(11, 600);
 		const after = labels.at(-1)!.width + CHIP.between;
 		const isBeside = after + widthIn(detail, detailFont) <= room;
 		if (!isBeside) lines++;

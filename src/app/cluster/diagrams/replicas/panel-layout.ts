@@ -14,7 +14,7 @@ import { labelAt, mono, sans, widthIn, type Font, type Label } from '../layout/l
 import type { Point } from '../motion.ts';
 import { BUTTON, SCALE_WIDTH } from '../play/controls.ts';
 import { DENSITIES } from './densities.ts';
-import type { Emphasis, Scene } from './scene.ts';
+import type { Emphasis, Scene, Size } from './scene.ts';
 import { seat, seated, taskItem, type TaskItem } from './seats.ts';
 import { Lines, NOTE_LINE } from '../layout/lines.ts';
 
@@ -48,6 +48,8 @@ interface Detail {
 	cells: 'below' | 'beside';
 	/** Whether to say why a service isn't running, and which versions it has. */
 	hasNotes: boolean;
+	/** How many of the subject's services show their rules. Without a subject, only Infinity shows any. */
+	ruled: number;
 	line: number;
 	gap: number;
 	/** The index of the waiting tasks' density. */
@@ -57,13 +59,30 @@ interface Detail {
 }
 
 const DETAILS: readonly Detail[] = [
-	{ cells: 'below', hasNotes: true, line: 18, gap: 10, tasks: 1 },
-	{ cells: 'beside', hasNotes: true, line: 16, gap: 4, tasks: 2 },
-	{ cells: 'beside', hasNotes: false, line: 15, gap: 1, tasks: 2 },
-	{ cells: 'beside', hasNotes: false, line: 14, gap: 0, tasks: 4 },
-	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 5 },
-	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 6 }
+	{ cells: 'below', hasNotes: true, ruled: Infinity, line: 18, gap: 10, tasks: 1 },
+	{ cells: 'below', hasNotes: true, ruled: 9, line: 18, gap: 6, tasks: 2 },
+	{ cells: 'beside', hasNotes: true, ruled: 9, line: 16, gap: 4, tasks: 2 },
+	{ cells: 'beside', hasNotes: true, ruled: 1, line: 16, gap: 2, tasks: 3 },
+	{ cells: 'beside', hasNotes: false, ruled: 1, line: 15, gap: 1, tasks: 3 },
+	{ cells: 'beside', hasNotes: false, ruled: 1, line: 14, gap: 0, tasks: 5 },
+	{ cells: 'beside', hasNotes: false, ruled: 0, line: 14, gap: 0, tasks: 5 },
+	{ cells: 'beside', hasNotes: false, ruled: 0, line: 13, gap: 0, tasks: 6 },
+	{ cells: 'beside', hasNotes: false, ruled: 0, line: 13, gap: 0, tasks: 7 }
 ];
+
+/** A service's own level of detail, which depends on whether it's the subject. */
+interface Card extends Detail {
+	size: Size;
+	hasRules: boolean;
+}
+
+function cardOf(detail: Detail, service: string, featured: readonly string[]): Card {
+	if (featured.length === 0) return { ...detail, size: 'usual', hasRules: detail.ruled === Infinity };
+	const rank = featured.indexOf(service);
+	if (rank >= 0) return { ...detail, size: 'large', hasRules: rank < detail.ruled };
+	const line = Math.min(detail.line, 15);
+	return { ...detail, size: 'small', hasRules: false, cells: 'beside', hasNotes: false, line };
+}
 
 /** The room for the bar with a service's colour, before its name. */
 const SWATCH = 9;
@@ -79,7 +98,7 @@ const MAX_CELLS = 40;
 const MAX_NAMED = 8;
 const SLOTS = DENSITIES.findIndex(({ label }) => label === 'slot');
 const CELLS = DENSITIES.findIndex(({ label }) => label === 'none');
-/** The settings that the scheduler's verdicts explain. */
+/** The settings that the rules and the scheduler's verdicts explain. */
 const PLACEMENT_KEYS = ['constraints', 'max_replicas_per_node', 'reservations'];
 
 /**
@@ -102,13 +121,16 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 	let y = max(scenes, (scene) => headOf(scene).bottom)! + detail.gap / 2;
 
 	const bands = new Map(scenes.flatMap(({ view }) => view.services.map((band) => [band.id, band] as const)));
-	const stacks = byStack([...bands.values()]).map(({ stack, services }) => {
+	const featured = [...new Set(scenes.flatMap((scene) => scene.featured.map(({ name }) => name)))];
+	const stacks = byStack([...bands.values()]).map(({ stack, services }, i) => {
 		const title = new Lines(inner.x, inner.width, y);
 		const isNamed = stack !== '' && detail.hasNotes;
 		if (isNamed) title.add(`${texts.replicas.stack} ${stack}`, sans(11), 'quiet', { height: NOTE_LINE + 2 });
+		else if (i > 0 && detail.hasNotes) title.add(texts.replicas.noStack, sans(11), 'quiet', { height: NOTE_LINE + 2 });
 		y = title.y;
 		const places = services.map((service) => {
 			const top = y;
+			const card = cardOf(detail, service.name, featured);
 			const name = isNamed ? withoutStack(service) : service.shortName;
 			const crowd = max(scenes, ({ waiting }) => waiting.filter(({ task }) => task.service === service.name).length)!;
 			const density = DENSITIES[Math.max(detail.tasks, crowd > MAX_CELLS ? CELLS : crowd > MAX_NAMED ? SLOTS : 0)]!;
@@ -124,7 +146,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 							{
 								band,
 								items,
-								...summary(asListed(band), name, scene, new Lines(inner.x, inner.width, top), detail, texts)
+								...summary(asListed(band), name, scene, new Lines(inner.x, inner.width, top), card, texts)
 							}
 						] as const
 					];
@@ -139,8 +161,12 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 			const notesY = seatsY + (seating.height && seating.height + 3);
 			const notesOf = (scene: Scene, band: ServiceBand): Lines => {
 				const lines = new Lines(inner.x, inner.width, notesY);
-				if (detail.hasNotes)
-					for (const [text, font] of problemsOf(band, scene, texts)) lines.add(text, font, 'bad', { indent: SWATCH });
+				const pending = scene.waiting.filter(({ task }) => task.service === band.name && task.state === 'pending');
+				if (card.hasNotes && pending.some(({ words }) => words.length === 0))
+					lines.add(texts.replicas.pending(pending.length), sans(11, 600), 'ink', { indent: SWATCH });
+				if (card.hasNotes)
+					for (const [text, font] of problemsOf(band, scene, card, texts))
+						lines.add(text, font, 'bad', { indent: SWATCH });
 				return lines;
 			};
 			const bottom = max(frames, ([scene, { band }]) => notesOf(scene, band).y)!;
@@ -192,7 +218,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 type Head = Pick<PlacedPanel, 'labels' | 'managers'> & { bottom: number };
 
 /** Lays out the title and an icon for each manager, which shows that the panel belongs to all of them. */
-function head({ view }: Scene, lines: Lines, detail: Detail, { replicas: t }: ClusterTexts): Head {
+function head({ view, isAsked }: Scene, lines: Lines, detail: Detail, { replicas: t }: ClusterTexts): Head {
 	const height = detail.line + 2;
 	const font = sans(detail.hasNotes ? 12 : 11, 600);
 	if (!view.inSwarm) {
@@ -218,7 +244,8 @@ function head({ view }: Scene, lines: Lines, detail: Detail, { replicas: t }: Cl
 		x: first.x + (i + 0.5) * MANAGER,
 		y: first.y + height / 2
 	}));
-	if (view.isOld) lines.add(t.leaderless[detail.hasNotes && lines.width > 90 ? 0 : 1]!, sans(11, 600), 'bad');
+	if (view.isOld)
+		lines.add(t.leaderless[detail.hasNotes && !isAsked && lines.width > 90 ? 0 : 1]!, sans(11, 600), 'bad');
 	const bottom = lines.y;
 	// This line takes no room, because it's only there while no service needs any.
 	if (view.services.length === 0) lines.add(t.noServices, sans(11), 'quiet', { height: NOTE_LINE + 2 });
@@ -241,27 +268,31 @@ function summary(
 	name: string,
 	scene: Scene,
 	lines: Lines,
-	detail: Detail,
+	detail: Card,
 	{ replicas: t }: ClusterTexts
 ): Pick<PlacedService, 'labels' | 'cells' | 'buttons'> & { bottom: number } {
 	const px = detail.hasNotes ? 12 : 11;
-	const [nameFont, countFont] = [mono(px), sans(px, 600)];
 	const room = lines.width - SWATCH;
+	const isLarge = detail.size === 'large' && detail.hasNotes && widthIn(name, mono(14)) <= room / 2;
+	const isSmall = detail.size === 'small';
+	const [nameFont, countFont] = [mono(isLarge ? 14 : px, isSmall ? 500 : 600), sans(px, 600)];
+	const tone = isSmall ? 'quiet' : 'ink';
 	const spelledOut = detail.cells === 'below' && band.mode === 'replicated' ? [t.run(band)] : [];
-	const doubt = band.isUnnoticed && !detail.hasNotes ? '?' : '';
+	const doubt = isDoubtful(band, scene) && !detail.hasNotes ? '?' : '';
 	const counts = [...spelledOut, ...t.counts(band)]
 		.slice(lines.width < LONG_COUNTS_FROM ? -1 : 0)
 		.map((one) => one + doubt);
 	const count = counts.find((one) => widthIn(name, nameFont) + 4 + widthIn(one, countFont) <= room) ?? counts.at(-1)!;
 	const countWidth = widthIn(count, countFont);
 	const isNameLong = widthIn(name, nameFont) + 4 + countWidth > room;
-	lines.add(name, nameFont, 'ink', { height: detail.line, indent: SWATCH });
+	lines.add(name, nameFont, tone, { height: detail.line, indent: SWATCH });
 	const { x, width } = lines.labels.at(-1)!;
 	const right = lines.x + lines.width;
 	if (isNameLong && x + width + 4 + countWidth > right) lines.y += detail.line;
 	const middle = lines.y - detail.line / 2;
-	const isShort = band.running < band.wanted && !band.mode.endsWith('-job');
-	lines.labels.push(labelAt(count, right - countWidth, middle, countFont, isShort ? 'bad' : 'ink'));
+	const finished = band.slots.filter(({ state }) => state === 'complete').length;
+	const isShort = band.running + finished < band.wanted && !band.mode.endsWith('-job');
+	lines.labels.push(labelAt(count, right - countWidth, middle, countFont, isShort ? 'bad' : tone));
 
 	const cells: PlacedService['cells'] = [];
 	const size = CELL[detail.cells];
@@ -276,7 +307,7 @@ function summary(
 		void cells.push({ ...at, width: size, height: size, look: lookOf(slot), slot: slot.key });
 	if (detail.cells === 'beside') {
 		const from = right - countWidth - 4 - band.slots.length * pitch;
-		if (!isNameLong && from >= x + width + 6)
+		if (!isNameLong && !isSmall && from >= x + width + 6)
 			band.slots.forEach((slot, i) => cellAt(slot, { x: from + i * pitch, y: middle - size / 2 }));
 	} else if (band.slots.length > MAX_CELLS) {
 		let from = lines.x + SWATCH;
@@ -295,6 +326,17 @@ function summary(
 		lines.y += Math.ceil(band.slots.length / perLine) * pitch;
 	}
 	if (buttons) lines.y = Math.max(lines.y, buttons.y + BUTTON + 2);
+
+	const copies = scene.rows.flatMap(({ tasks }) =>
+		tasks.filter(({ task }) => task.copy === 'old' && task.service === band.name)
+	);
+	if (copies.length > 0 && detail.hasNotes)
+		lines.add(t.oldCopies(copies.length), sans(11, 600), 'bad', { indent: SWATCH });
+	for (const rule of detail.hasRules ? band.rules : [])
+		lines.add(t.rule(rule), sans(detail.ruled === Infinity ? 12 : 11), 'ink', {
+			indent: SWATCH,
+			height: detail.hasNotes ? NOTE_LINE + 2 : NOTE_LINE
+		});
 
 	if (band.update && detail.hasNotes) {
 		const isPaused = band.update.state.endsWith('paused');
@@ -326,23 +368,29 @@ function summary(
 	return { labels: lines.labels, cells, buttons, bottom: lines.y };
 }
 
+/** Returns true if a service's count may be out of date. Without a leader, nobody records that a task has stopped. */
+const isDoubtful = ({ isUnnoticed, running }: ServiceBand, { view }: Scene): boolean =>
+	isUnnoticed || (view.isOld && running > 0);
+
 /** Returns what keeps a service from running, unless the rows say so. */
 function problemsOf(
 	band: ServiceBand,
-	{ isAsked, isStill, view }: Scene,
+	scene: Scene,
+	{ hasRules }: Card,
 	{ replicas: t }: ClusterTexts
 ): [text: string, Font][] {
+	const { hidesReasons, isStill, view } = scene;
 	const unexplained = view.waiting.filter(({ service, placement }) => service === band.name && !placement);
 	const reasons = [
 		...(band.fullNetwork ? [t.full(band.fullNetwork)] : []),
 		...new Set(unexplained.map(({ err }) => errorText(err)).filter(Boolean))
 	];
 	const hasVerdicts = view.waiting.some(({ service, placement }) => service === band.name && placement);
-	const settings = band.settings.filter(({ key }) => !hasVerdicts || !PLACEMENT_KEYS.includes(key));
+	const settings = band.settings.filter(({ key }) => !(hasVerdicts || hasRules) || !PLACEMENT_KEYS.includes(key));
 	const miscounts = band.counted && !isStill ? [t.counted(band)] : [];
 	return [
-		...(isAsked ? [] : settings).map((setting): [string, Font] => [settingText(setting), mono(11, 500)]),
-		...[...(band.isUnnoticed ? [t.asListed] : []), ...(isAsked ? [] : reasons), ...miscounts].map(
+		...(hidesReasons ? [] : settings).map((setting): [string, Font] => [settingText(setting), mono(11, 500)]),
+		...[...(isDoubtful(band, scene) ? [t.asListed] : []), ...(hidesReasons ? [] : reasons), ...miscounts].map(
 			(text): [string, Font] => [text, sans(11)]
 		)
 	];

@@ -2,10 +2,12 @@
 import { max, sum } from 'd3';
 import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 import type { Extent } from '../layout/boxes.ts';
+import { labelAt, sans, widthIn, type Label } from '../layout/labels.ts';
 import type { Point } from '../motion.ts';
 import { framesFor, type Frame, type FrameOptions } from '../rows/frame.ts';
 import { DENSITIES } from './densities.ts';
 import type { ImagePlacer, RegistrySheet } from './image-rows.ts';
+import { LARGE_METER } from './meters.ts';
 import { FOLD, planPanel, type PlacedPanel } from './panel-layout.ts';
 import { planRows, type PlacedRow } from './row-layout.ts';
 import type { Scene } from './scene.ts';
@@ -17,6 +19,8 @@ export interface ReplicasLayout extends Extent {
 	frame: Frame;
 	panel: PlacedPanel;
 	rows: PlacedRow[];
+	/** The words above the rows. */
+	headings: Label[];
 	wires: Wire[];
 	registries: (RegistrySheet & Point)[];
 }
@@ -84,8 +88,20 @@ export function replicasLayout(scenes: readonly Scene[], options: LayoutOptions)
 			frame,
 			panel: panel.place(scene, total),
 			rows,
+			headings: meterHeading(rows, frame, options),
 			wires,
 			registries: placedRegistries
 		};
 	};
+}
+
+/** Says what the small bars show. A large one has a caption of its own. */
+function meterHeading(rows: readonly PlacedRow[], { headings }: Frame, { texts }: LayoutOptions): Label[] {
+	const row = rows.find(({ meter }) => meter && meter.height < LARGE_METER);
+	if (!row || headings.height === 0) return [];
+	const font = sans(11);
+	const text = texts.replicas
+		.reservations(row.node.reservations!)
+		.find((one) => widthIn(one, font) <= row.width - row.meter!.x);
+	return text ? [labelAt(text, row.x + row.meter!.x, headings.y + headings.height / 2 - 1, font, 'quiet')] : [];
 }

@@ -1,5 +1,5 @@
 // Lays out the machines' rows. From left to right, a row has a name, labels, reservations, tasks and a note.
-import { max, scaleLinear, sum } from 'd3';
+import { max } from 'd3';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box } from '../layout/boxes.ts';
 import { labelAt, linesIn, mono, sans, widthIn, type Font, type Label } from '../layout/labels.ts';
@@ -8,6 +8,7 @@ import type { Frame, FrameRow } from '../rows/frame.ts';
 import { fittingSubtitle } from '../rows/row-head.ts';
 import type { Density } from './densities.ts';
 import type { Chip, ImagePlacer } from './image-rows.ts';
+import { LARGE_METER, meters, type Meter } from './meters.ts';
 import type { Note } from './notes.ts';
 import type { RowScene, Scene } from './scene.ts';
 import { seat, seated, taskItem, volumeItem, type Seating, type TaskItem, type VolumeItem } from './seats.ts';
@@ -22,12 +23,6 @@ export interface PlacedRow extends FrameRow {
 	tasks: (TaskItem & Box)[];
 	volumes: (VolumeItem & Box)[];
 	images: (Chip & Box)[];
-}
-
-/** A bar for a node's reservations. `lacking` is the waiting task's share, which sticks out at the end. */
-export interface Meter extends Box {
-	parts: { x: number; width: number; order: number }[];
-	lacking: { x: number; width: number } | undefined;
 }
 
 /** The sizes of one machine's row, which hold in all frames. */
@@ -56,11 +51,13 @@ const PAD = 8;
 const SIGN = 14;
 const LINE = 13;
 const METER = { height: 9, least: 40, most: 130, share: 0.18 };
+/** The subject's bar stands above the tasks, with its caption, in rows of at least `row` px. */
+const ABOVE = { height: LINE + LARGE_METER + 8, row: 68, most: 420 };
 /** Rows that are narrower than this many px have neither labels nor reservations. */
 const WIDTH_FOR_DETAILS = 200;
 /** Labels are left out if the tasks would have fewer px than this. */
 const MIN_BODY = 90;
-const MAX_NOTE_SHARE = 0.5;
+const NOTE_SHARE = { most: 0.5, besideBar: 0.36 };
 /** News is left out if the tasks leave it fewer px than this. */
 const MIN_NEWS = 40;
 
@@ -83,31 +80,49 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 		fittingSubtitle(subtitles, node.mark.machine, head, rowHeight) === subtitles[0];
 
 	const labelsX = head.width + PAD;
-	const hasMeters = hasDetails && all.some(({ node }) => node.reservations);
-	const meterWidth = hasMeters ? Math.max(METER.least, Math.min(METER.most, width * METER.share)) : 0;
+	const resource = all.find(({ node }) => node.reservations)?.node.reservations!.resource;
+	const isAboutRoom = [...scenes.keys()].some(({ featured }) =>
+		featured.some(({ rules }) =>
+			rules.some((rule) => rule.kind === 'reserved' && resource && rule.amount[resource] > 0)
+		)
+	);
+	// Reservations decide nothing for a subject that has none.
+	const isOffTopic = !isAboutRoom && [...scenes.keys()].some(({ featured }) => featured.length > 0);
+	const hasMeters = hasDetails && resource !== undefined && !isOffTopic;
+	const isAbove = hasMeters && isAboutRoom && density.large !== undefined && rowHeight >= ABOVE.row && !images;
+	const above = isAbove ? ABOVE.height : 0;
+	const meterWidth = hasMeters && !isAbove ? Math.max(METER.least, Math.min(METER.most, width * METER.share)) : 0;
 	const labelFont = mono(11, 500);
-	const labelLines = ({ node }: RowScene): string[] =>
-		node.labels.flatMap((label) => linesIn(label, width / 4, labelFont));
-	const labelsWidth = max(all.flatMap(labelLines), (line) => widthIn(line, labelFont) + PAD) ?? 0;
+	const labelLines = ({ labels }: RowScene): RowScene['labels'] =>
+		labels.flatMap(({ text, isRead }) => linesIn(text, width / 4, labelFont).map((line) => ({ text: line, isRead })));
+	const labelsWidth = max(all.flatMap(labelLines), ({ text }) => widthIn(text, labelFont) + PAD) ?? 0;
 	const hasLabels = hasDetails && width - labelsX - labelsWidth - meterWidth >= MIN_BODY;
-	const labelsOf = (row: RowScene): string[] => (hasLabels ? labelLines(row).slice(0, mostLines) : []);
+	const labelsOf = (row: RowScene): RowScene['labels'] => (hasLabels ? labelLines(row).slice(0, mostLines) : []);
 	const meterX = labelsX + (hasLabels ? labelsWidth : 0);
-	const meterOf = meters(all, meterWidth);
 	const tasksX = meterX + (meterWidth && meterWidth + PAD);
 	const body = width - tasksX - PAD;
+	// Large bars end before the widest note, so that all have the same scale.
+	const noteShare = isAbove ? NOTE_SHARE.besideBar : NOTE_SHARE.most;
+	const hasMessages = all.some((row) => noteOf(row, isSaid(row), texts));
+	const barWidth = Math.min(ABOVE.most, hasMessages ? body * (1 - noteShare) - PAD : body);
+	const meterOf = meters(
+		all,
+		isAbove ? { width: barWidth, height: LARGE_METER } : { width: meterWidth, height: METER.height },
+		texts
+	);
 
 	function planOf(frames: RowScene[]): RowPlan {
-		const isEmpty = !images && frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
+		const isEmpty = !images && !isAbove && frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
 		const notes = new Map(
 			frames.map((row) => {
 				const note = noteOf(row, isSaid(row), texts);
-				return [row, note && fitNote(note, isEmpty ? body : body * MAX_NOTE_SHARE, density, mostLines)];
+				return [row, note && fitNote(note, isEmpty ? body : body * noteShare, density, mostLines)];
 			})
 		);
 		const noteWidth = max(notes.values(), (note) => note && note.width + PAD) ?? 0;
 		const room = Math.max(density.task, body - noteWidth);
 		const lines = max(notes.values(), (note) => note?.lines.length) ?? 1;
-		const heightOf = ({ seating }: Content): number => seating.height && seating.height + density.gap;
+		const heightOf = ({ seating }: Content): number => above + (seating.height && seating.height + density.gap);
 		/** @param terseness 1 to leave out the tasks' versions, and 2 to leave out the words of all but the subject as well */
 		function contentOf(terseness: number, chips: Chip[] = []): Content {
 			const itemsOf = ({ tasks, node }: RowScene): [TaskItem[], VolumeItem[]] => [
@@ -137,26 +152,30 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 			const row = frames.find((one) => rows.includes(one))!;
 			const middle = box.height / 2;
 			const lineAt = (i: number, count: number): number => middle + (i - (count - 1) / 2) * LINE;
-			const spare = body - seating.width - PAD;
+			const used = Math.max(seating.width, isAbove ? barWidth : 0);
+			const spare = body - used - PAD;
 			const news = row.news && spare >= MIN_NEWS ? fitNote(row.news, spare, density, mostLines) : undefined;
 			const note = notes.get(row) ?? (news && news.lines.length > 0 && news.width <= spare ? news : undefined);
 			const own = labelsOf(row);
 			const [tasks, volumes] = items.get(row)!;
-			const origin = { x: box.x + tasksX, y: box.y + Math.round(middle - seating.height / 2) };
-			const free =
-				head.hasSubtitle && row.lacking === 0 && row.node.reservations
-					? texts.replicas.free(row.node.reservations)
-					: '';
+			const origin = { x: box.x + tasksX, y: box.y + Math.round(middle + (above - seating.height) / 2) };
+			const { reservations } = row.node;
+			const captions = isAbove && reservations ? texts.replicas.reserved(reservations) : [];
+			const caption = captions.find((one) => widthIn(one, sans(11)) <= barWidth);
+			const free = head.hasSubtitle && row.lacking === 0 && reservations ? texts.replicas.free(reservations) : '';
 			const hasFree = free !== '' && widthIn(free, sans(11)) <= meterWidth;
-			const meterY = Math.round(middle - (hasFree ? METER.height + 2 : METER.height / 2));
+			const meterY = isAbove ? LINE + 5 : Math.round(middle - (hasFree ? METER.height + 2 : METER.height / 2));
 			const endX = width - PAD - (note?.width ?? 0);
 			// An arrow's label stays as near to its wire as the tasks allow. Verdicts line up, so that they can be compared.
-			const noteX = row.traffic && !note?.sign ? Math.min(endX, tasksX + seating.width + PAD) : endX;
+			const noteX = row.traffic && !note?.sign ? Math.min(endX, tasksX + used + PAD) : endX;
 			return {
 				...box,
 				scene: row,
 				labels: [
-					...own.map((line, i) => labelAt(line, labelsX, lineAt(i, own.length), labelFont, 'quiet')),
+					...own.map(({ text, isRead }, i) =>
+						labelAt(text, labelsX, lineAt(i, own.length), isRead ? mono(11) : labelFont, isRead ? 'ink' : 'quiet')
+					),
+					...(caption ? [labelAt(caption, meterX, 3 + LINE / 2, sans(11), 'quiet')] : []),
 					...(hasFree ? [labelAt(free, meterX, middle + 7, sans(11), 'quiet')] : []),
 					...(note?.lines ?? []).map((line, i, { length }) =>
 						labelAt(line, noteX + (note!.sign ? SIGN : 0), lineAt(i, length), note!.font, note!.tone)
@@ -215,7 +234,7 @@ interface FittedNote extends Note {
 function fitNote(note: Note, room: number, { px, label }: Density, mostLines: number): FittedNote {
 	const font = note.isCommand ? mono(11, 500) : sans(px, note.tone === 'quiet' ? 500 : 600);
 	const sign = note.sign ? SIGN : 0;
-	const most = Math.min(mostLines, note.isCommand && label === 'name' ? 3 : 2);
+	const most = Math.min(mostLines, (note.isCommand || note.sign) && label === 'name' ? 3 : 2);
 	const isWhole = (lines: string[], text: string): boolean =>
 		lines.length === 1 || text.split(/[ \u2e80-\uffef]/).every((word) => widthIn(word, font) <= room - sign);
 	const wrapped = note.wordings
@@ -224,29 +243,4 @@ function fitNote(note: Note, room: number, { px, label }: Density, mostLines: nu
 	const shortest = label === 'none' ? [] : (wrapped.at(-1) ?? []);
 	const lines = wrapped.find(({ length }) => length <= most) ?? (shortest.length <= mostLines ? shortest : []);
 	return { ...note, lines, font, width: sign + (max(lines, (line) => widthIn(line, font)) ?? 0) };
-}
-
-/** Returns a function that lays out a row's meter. All meters have the same scale, and leave room for what's lacking. */
-function meters(rows: readonly RowScene[], width: number): (row: RowScene, at: Point) => Meter | undefined {
-	const usedOf = ({ node }: RowScene): number => sum(node.reservations?.parts ?? [], ({ amount }) => amount);
-	const largest = max(rows, ({ node }) => node.reservations?.total) ?? 1;
-	const longest = max(rows, (row) => usedOf(row) + row.lacking) ?? 0;
-	const scale = scaleLinear([0, Math.max(largest, Math.min(2 * largest, longest))], [0, width]).clamp(true);
-	return (row, at) => {
-		const { reservations } = row.node;
-		if (!reservations) return undefined;
-		let used = 0;
-		const spanOf = (amount: number): { x: number; width: number } => {
-			const x = scale(used);
-			used += amount;
-			return { x, width: scale(used) - x };
-		};
-		return {
-			...at,
-			width: scale(reservations.total),
-			height: METER.height,
-			parts: reservations.parts.map(({ amount, order }) => ({ ...spanOf(amount), order })),
-			lacking: row.lacking > 0 ? spanOf(row.lacking) : undefined
-		};
-	};
 }

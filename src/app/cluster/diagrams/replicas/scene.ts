@@ -1,13 +1,26 @@
 // Decides what the Replicas diagram says and what stands out, before anything is measured.
 import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
 import type { Moment } from '../../../../core/view/moments/story.ts';
-import { explainedTask, lastDeadline, timeLeft, type Occasion } from '../../../../core/view/replicas/explained-task.ts';
+import {
+	explainedTask,
+	hidesReasons,
+	lastDeadline,
+	timeLeft,
+	withoutReason,
+	type Occasion
+} from '../../../../core/view/replicas/explained-task.ts';
 import {
 	boxesOf,
 	type NodeRow,
 	type ReplicasViewModel,
+	type ServiceBand,
 	type TaskMark
 } from '../../../../core/view/replicas/replicas.ts';
+import { groupBy } from '../../../../core/view/group-by.ts';
+import { FRESH_MS } from '../../../../core/view/lifetime.ts';
+import { readsLabel } from '../../../../core/view/replicas/rules.ts';
+import { isAside, NO_SUBJECT } from '../../../../core/view/subject.ts';
+import { refusalsIn } from '../../../../core/view/text/findings.ts';
 import { isEnded } from '../../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { subtitlesOf, type Subtitle } from '../rows/row-head.ts';
@@ -16,8 +29,13 @@ import { newsOf, remarkOf, tagged, verdictOf, type Note, type Traffic } from './
 /** How an element is drawn in relation to the others. */
 export type Emphasis = 'subject' | 'usual' | 'dim';
 
+/** The subject's tasks and cards are large, and those of other services small. Without a subject, all are usual. */
+export type Size = 'large' | 'usual' | 'small';
+
 export interface TaskScene {
 	task: TaskMark;
+	size: Size;
+	version: string;
 	/** Alternative words to follow the name, longest first. Empty if the task needs none. */
 	words: string[];
 	emphasis: Emphasis;
@@ -29,6 +47,8 @@ export interface RowScene {
 	node: NodeRow;
 	/** The words for below the name, best first. */
 	subtitles: Subtitle[];
+	/** The node's labels. Those that the subject's rules read come first. */
+	labels: { text: string; isRead: boolean }[];
 	tasks: TaskScene[];
 	/** The moment's message, or the scheduler's verdict. */
 	message: Note | undefined;
@@ -47,8 +67,11 @@ export interface Scene {
 	now: number;
 	rows: RowScene[];
 	waiting: TaskScene[];
-	/** True if the diagram mustn't say why something is wrong. */
 	isAsked: boolean;
+	/** True if the diagram mustn't say why something is wrong. */
+	hidesReasons: boolean;
+	/** The subject's services, most important first. */
+	featured: ServiceBand[];
 	isStill: boolean;
 	emphasisOf(serviceId: string): Emphasis;
 }
@@ -65,6 +88,9 @@ const LINGER_MS = 3000;
 /** A starting task only gets a word if it stays in one state for this long, in virtual ms. */
 const SLOW_MS = 4000;
 
+/** How many of a service's waiting tasks can each say that they're pending. Beyond that, its card counts them. */
+const MAX_PENDING_WORDS: Readonly<Record<Size, number>> = { large: 3, usual: 3, small: 1 };
+
 const isLingering = ({ state, since }: TaskMark, now: number): boolean =>
 	state === 'shutdown' && now - since < LINGER_MS;
 export const isNew = ({ state, stopping, since }: TaskMark, now: number): boolean =>
@@ -80,10 +106,15 @@ export function dependsOnTime(view: ReplicasViewModel): boolean {
 }
 
 export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
-	const { now, texts, moment, recent = [], isAsked = false } = options;
+	const { now, texts, moment, recent = [], isAsked = false, subject = NO_SUBJECT } = options;
+	const featured = subject.services.flatMap((service) => view.services.filter(({ name }) => name === service));
+	const rules = featured.flatMap((band) => band.rules);
+	const sizeOf = ({ isPlain, service }: TaskMark): Size =>
+		isPlain || featured.length === 0 ? 'usual' : isAside(subject, service) ? 'small' : 'large';
+	const crowds = groupBy(view.waiting, ({ service }) => service);
 	const named = moment?.tasks ?? [];
 	const all = [...view.waiting, ...view.nodeRows.flatMap(({ tasks }) => tasks)];
-	const explained = explainedTask(view, { moment, isAsked });
+	const explained = explainedTask(view, options);
 	const machines = new Set(moment?.machines);
 	const services = new Set(view.services.flatMap(({ id, name }) => (moment?.services?.includes(id) ? name : [])));
 	const isFocused = named.length + machines.size + services.size + (moment?.arrows?.length ?? 0) > 0;
@@ -97,12 +128,18 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 		const isAround = named.length < 2 && (machines.has(task.node) || services.has(task.service));
 		const isInvolved = isAround || isRelative || (explained && !isEnded(task.state));
 		const tag = moment?.tag && task.id === named[0] ? texts.moments.tags[moment.tag] : '';
-		const shown = isAsked && task.startsAt > 0 ? { ...task, startsAt: 0 } : task;
+		const shown = withoutReason(isAsked && task.startsAt > 0 ? { ...task, startsAt: 0 } : task, options);
+		const size = sizeOf(task);
+		const isQuiet = size === 'small' && !isSubject;
 		const choice = moment?.isDecision && isFirst ? task.placement?.choice : undefined;
 		const chosen = choice && view.nodeRows.find(({ mark }) => mark.nodeId === choice.nodeId)?.mark.machine;
-		const words = wordsOf(shown, now, texts, { isFirst, isStill: moment !== undefined, tag });
+		const isCrowded = task.node === '' && (crowds.get(task.service)?.length ?? 0) > MAX_PENDING_WORDS[size] && !isFirst;
+		const all = isCrowded ? [] : wordsOf(shown, now, texts, { isFirst, isStill: moment !== undefined, tag });
+		const words = isQuiet ? all.slice(-1).filter(() => isInTrouble(task)) : all;
 		return {
 			task: isSubject && moment?.tag === 'surplus' ? { ...task, stopping: true } : shown,
+			size,
+			version: isQuiet ? '' : texts.replicas.version(task),
 			words: chosen ? [texts.replicas.goesTo(chosen), ...words.slice(-1)] : words,
 			emphasis: isSubject ? 'subject' : isFocused && !isInvolved ? 'dim' : 'usual',
 			hasRing: isFirst || task === pointedAt
@@ -115,31 +152,38 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 		const own = mark.isFormer ? undefined : mark.machine;
 		const drawn = [...boxesOf(node), ...history.filter((task) => isLingering(task, now) || named.includes(task.id))];
 		// A story only follows a few tasks, and a figure has none.
-		const fresh = node.tasks.filter((task) => isNew(task, now));
+		const isInFocus = (task: TaskMark): boolean => sizeOf(task) !== 'small';
+		const fresh = node.tasks.filter((task) => isNew(task, now) && isInFocus(task));
 		const news =
 			moment || isAsked
 				? undefined
-				: (newsOf(recent, node, drawn, leader, texts) ?? tagged(fresh, texts.moments.tags.new, texts));
+				: (newsOf(recent, node, drawn.filter(isInFocus), leader, texts) ??
+					tagged(fresh, texts.moments.tags.new, texts));
 		const tasks = drawn.map((task) => taskScene(task, news?.task));
 		// A global service's task waits on its own node.
-		const placement = (!moment && !isAsked && node.tasks.find(isRefused)?.placement) || explained?.placement;
+		const stuck = moment || hidesReasons(options) ? undefined : node.tasks.filter(isInFocus).find(isRefused);
+		const placement = (stuck ?? explained)?.placement;
 		const placed = placement === explained?.placement ? explained : undefined;
 		const verdict = placement && verdictOf(placement, mark.nodeId, placed, view, texts);
 		const remark = verdict ?? (moment && remarkOf(moment, node, leader, texts));
 		const isSubject = remark?.traffic !== undefined || machines.has(own ?? '');
 		const isInvolved =
 			verdict || tasks.some(({ emphasis }) => emphasis !== 'dim') || link === 'machine' || link === 'network';
-		const refusal = placement?.nodes.find(({ nodeId }) => nodeId === mark.nodeId)?.refusal;
+		const finding = placement?.nodes.find(({ nodeId }) => nodeId === mark.nodeId);
+		const [refusal] = finding ? refusalsIn(finding) : [];
 		const isShort = refusal?.filter === 'resources' && refusal.lacks === node.reservations?.resource;
 		return {
 			node,
 			subtitles: subtitlesOf(node, texts),
+			labels: node.labels
+				.map((text) => ({ text, isRead: readsLabel(rules, text) }))
+				.sort((a, b) => Number(b.isRead) - Number(a.isRead)),
 			tasks,
 			message: remark?.note,
 			news: news?.note,
 			status: statusOf(node, timeLeft(node.downAt, { now, isAsked }), texts),
 			traffic: (remark ?? news)?.traffic,
-			lacking: isShort ? (explained?.reserved?.[node.reservations!.resource] ?? 0) : 0,
+			lacking: isShort ? ((stuck ?? explained)?.reserved?.[node.reservations!.resource] ?? 0) : 0,
 			emphasis: isSubject ? 'subject' : isFocused && !isInvolved ? 'dim' : 'usual'
 		};
 	});
@@ -151,6 +195,8 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 		// A slot without a task is only an empty cell.
 		waiting: view.waiting.filter(({ state }) => state !== 'missing').map((task) => taskScene(task)),
 		isAsked,
+		hidesReasons: hidesReasons(options),
+		featured,
 		isStill: moment !== undefined,
 		emphasisOf(id) {
 			const { name } = view.services.find((service) => service.id === id)!;
@@ -162,13 +208,18 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 const isRefused = ({ state, placement }: TaskMark): boolean =>
 	state === 'pending' && placement?.choice === undefined && placement !== undefined;
 
+/** Returns true if a task needs a word even while it's small. A lost task's row already says what has happened. */
+const isInTrouble = ({ state, health, copy }: TaskMark): boolean =>
+	copy === 'old' || health === 'unhealthy' || ['pending', 'failed', 'rejected'].includes(state);
+
 /** @param isStill true to leave out what the task's look already says, because a still has its own subject */
 function isUnusual(
-	{ state, stopping, isPlain, health, node, startsAt, since, err }: TaskMark,
+	{ state, stopping, isPlain, health, node, startsAt, since, err, copy }: TaskMark,
 	now: number,
 	isStill: boolean
 ): boolean {
-	if (isPlain || health === 'unhealthy' || ['lost', 'failed', 'rejected'].includes(state)) return true;
+	if (isPlain || copy || health === 'unhealthy' || ['lost', 'failed', 'rejected'].includes(state)) return true;
+	if (state === 'pending' && (!isStill || node === '')) return true;
 	if (isStill || node === '') return false;
 	return (
 		stopping || isEnded(state) || (state !== 'running' && (err !== '' || startsAt > now || now - since >= SLOW_MS))
@@ -183,7 +234,10 @@ function wordsOf(
 	{ isFirst, isStill, tag }: { isFirst: boolean; isStill: boolean; tag: string }
 ): string[] {
 	if (!isFirst && !isUnusual(task, now, isStill)) return [];
-	const states = t.states(task, now);
+	// An exit code from a while ago says so. Its age moves in steps, so that the box keeps its width.
+	const age = Math.floor((now - task.since) / FRESH_MS) * FRESH_MS;
+	const isDated = !isStill && age > 0 && task.state === 'failed' && task.health === '';
+	const states = [...(isDated ? [t.line(task, task.since + age)] : []), ...t.states(task, now)];
 	const last = states.at(-1)!;
 	const word = tag.toLowerCase();
 	return word === '' || word === last ? states : [`${word}${comma}${last}`, word];

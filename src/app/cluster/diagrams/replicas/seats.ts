@@ -6,7 +6,7 @@ import type { Box, Extent } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
 import type { Point } from '../motion.ts';
 import type { Density } from './densities.ts';
-import type { Emphasis, TaskScene } from './scene.ts';
+import type { Emphasis, Size, TaskScene } from './scene.ts';
 
 /** A task or volume with its size. Its labels are relative to its top left corner. */
 export interface Item extends Extent {
@@ -20,6 +20,7 @@ export interface TaskItem extends Item {
 	task: TaskMark;
 	emphasis: Emphasis;
 	hasRing: boolean;
+	size: Size;
 	/** The centre of the icon for the task's health or its end, if it has one. */
 	iconX: number | undefined;
 }
@@ -47,11 +48,12 @@ const MAX_WORDS = 190;
  * @param hasVersion false to leave out the task's version
  */
 export function taskItem(
-	{ task, words, emphasis, hasRing }: TaskScene,
-	density: Density,
+	{ task, version, words, emphasis, hasRing, size }: TaskScene,
+	usual: Density,
 	most: number,
 	hasVersion = true
 ): TaskItem {
+	const density = size === 'usual' ? usual : { ...usual, ...usual[size] };
 	// A plain container has no colour, so only its name says what it is.
 	const keepsName = task.isPlain && density.task >= NAMED_CELL.from;
 	const { px } = density;
@@ -61,8 +63,9 @@ export function taskItem(
 		task,
 		emphasis,
 		hasRing,
+		size,
 		height,
-		rank: [task.isPlain ? 1 : 0, task.order, task.createdAt, task.slot]
+		rank: [task.isPlain ? 1 : 0, size === 'large' ? 0 : 1, task.order, task.createdAt, task.slot]
 	};
 	const cell = { ...item, width: height, labels: [], iconX: undefined };
 	if (density.label === 'none' && !keepsName) return cell;
@@ -83,14 +86,16 @@ export function taskItem(
 		labels.push(labelAt(text, end + INSET.between, height / 2, font, tone));
 		end += INSET.between + labels.at(-1)!.width;
 	};
-	// What keeps a task from a node matters more than its version.
-	if (!isBrief && hasVersion && (task.node !== '' || task.err === '')) append([task.version], mono(11, 500), 'inherit');
+	// That a task is pending matters more than its version.
+	if (!isBrief && hasVersion && task.state !== 'pending')
+		append([version], mono(11, task.imageAge ? 600 : 500), 'inherit');
 	const hasFailed = task.state === 'failed' || task.state === 'rejected' || task.health === 'unhealthy';
-	const hasIcon = (hasFailed || task.state === 'complete' || (task.health !== '' && !isBrief)) && fits(end + ICON + 4);
+	const isOver = task.state === 'complete' || task.state === 'shutdown';
+	const hasIcon = (hasFailed || isOver || (task.health !== '' && !isBrief)) && fits(end + ICON + 4);
 	const iconX = hasIcon ? end + 4 + ICON / 2 : undefined;
 	if (hasIcon) end += ICON + 3;
 	if (!isBrief || emphasis === 'subject')
-		append(isBrief ? words.slice(-1) : words, sans(11), hasFailed ? 'bad' : 'inherit');
+		append(isBrief ? words.slice(-1) : words, sans(11, task.copy ? 600 : 500), hasFailed ? 'bad' : 'inherit');
 	return { ...item, width: end + (isBrief ? INSET.right - 2 : INSET.right), labels, iconX };
 }
 
@@ -104,6 +109,10 @@ export function looksSame(a: TaskItem & Box, b: TaskItem & Box): boolean {
 		a.height === b.height &&
 		a.emphasis === b.emphasis &&
 		a.hasRing === b.hasRing &&
+		a.size === b.size &&
+		one.err === other.err &&
+		one.copy === other.copy &&
+		one.imageAge === other.imageAge &&
 		one.stopping === other.stopping &&
 		one.seq === other.seq &&
 		one.state === other.state &&
@@ -153,9 +162,13 @@ export function seat(frames: readonly (readonly Item[])[], width: number, gap: n
 		for (const item of items) if (item.width > (widest.get(item.key)?.width ?? 0)) widest.set(item.key, item);
 	const seats = new Map<string, Box>();
 	let [x, y, right, bottom] = [0, 0, 0, 0];
+	// Lower items are centred on the one that begins their line.
+	let lineHeight = 0;
 	for (const item of [...widest.values()].sort(byRank)) {
 		if (x > 0 && x + item.width > width) [x, y] = [0, bottom + gap];
-		seats.set(item.key, { x, y, width: item.width, height: item.height });
+		if (x === 0) lineHeight = item.height;
+		const down = Math.max(0, Math.floor((lineHeight - item.height) / 2));
+		seats.set(item.key, { x, y: y + down, width: item.width, height: item.height });
 		right = Math.max(right, x + item.width);
 		bottom = Math.max(bottom, y + item.height);
 		x += item.width + gap;
@@ -175,5 +188,5 @@ export function seated<Own extends Item>(items: readonly Own[], { seats }: Seati
 			const { x, y, width } = seats.get(item.key)!;
 			return { ...item, width, x: origin.x + x, y: origin.y + y };
 		})
-		.sort((a, b) => a.y - b.y || a.x - b.x);
+		.sort(byRank);
 }

@@ -1,0 +1,184 @@
+// Tests that the Replicas diagram keeps to its subject, draws what decides the outcome, and only says what's true now.
+import { describe, expect, it } from 'vitest';
+import { taskStyle } from '../../../../src/app/cluster/diagrams/glyphs/task-style.ts';
+import { replicasLayout, type ReplicasLayout } from '../../../../src/app/cluster/diagrams/replicas/replicas-layout.ts';
+import { sceneOf, type SceneOptions } from '../../../../src/app/cluster/diagrams/replicas/scene.ts';
+import { standingOfReasons, type Asked } from '../../../../src/app/cluster/play/step-margin.ts';
+import type { Prediction } from '../../../../src/core/lesson/lesson-types.ts';
+import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
+import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
+import { NO_SUBJECT, type Subject } from '../../../../src/core/view/subject.ts';
+import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
+import { replicasText } from '../../../../src/languages/narration/replicas-text.ts';
+import { Story } from '../../../core/view/story.ts';
+import { layoutProblems, tasksIn } from './replicas-problems.ts';
+
+const about = (...services: string[]): { subject: Subject } => ({ subject: { ...NO_SUBJECT, services } });
+const viewOf = ({ world }: Story): ReplicasViewModel => replicasView(world.view, () => 'worker');
+const create = (name: string, flags = ''): string => `docker service create -d --name ${name} ${flags} nginx`;
+const textOf = (story: Story, options: Partial<SceneOptions>): string =>
+	JSON.stringify(replicasText(viewOf(story), 'en', options));
+
+function layoutOf(story: Story, options: Partial<SceneOptions> = {}, width = 974, height = 316): ReplicasLayout {
+	const { texts = CLUSTER_TEXTS.en } = options;
+	const scene = sceneOf(viewOf(story), { now: story.world.sim.now, texts, ...options });
+	const layout = replicasLayout([scene], { width, height, texts, fills: true })(scene);
+	expect(layoutProblems(layout)).toEqual([]);
+	return layout;
+}
+
+const said = (parts: readonly ({ labels: readonly { text: string }[] } | undefined)[]): string =>
+	parts.flatMap((part) => part?.labels.map(({ text }) => text) ?? []).join(' ');
+const wordsIn = (layout: ReplicasLayout): string =>
+	said([...layout.rows, ...layout.rows.map(({ meter }) => meter), ...layout.panel.services, ...tasksIn(layout)]);
+
+describe('with two services that are stuck', () => {
+	const story = Story.swarm(1, 2)
+		.do(create('cache', '--reserve-memory 1500M --constraint node.hostname==wrk1'))
+		.do(create('web', '--replicas 3 --reserve-memory 600M --constraint node.role!=manager'))
+		.do(create('api', '--constraint node.hostname==wrk2'))
+		.do('fault power off wrk2', 40);
+
+	it("draws the subject's tasks larger, and keeps the others' names and trouble", () => {
+		const layout = layoutOf(story, about('web'));
+		const own = layout.rows.flatMap(({ tasks }) => tasks);
+		const heightOf = (service: string): number => own.find(({ task }) => task.service === service)!.height;
+		expect(heightOf('web')).toBeGreaterThan(1.3 * heightOf('cache'));
+		expect(said(own)).toContain('cache.1');
+		expect(said(tasksIn(layout))).toContain('api.1 pending');
+	});
+
+	it.each(['web', 'api', 'cache'])('only explains %s while that is the subject', (service) => {
+		const ringed = tasksIn(layoutOf(story, about(service))).filter(({ hasRing }) => hasRing);
+		expect(ringed.map(({ task }) => task.service)).toEqual(service === 'cache' ? [] : [service]);
+	});
+
+	it("has the subject's rules, and shows its task not fit", () => {
+		const layout = layoutOf(story, about('web'));
+		expect(wordsIn(layout)).toMatch(/only on workers reserves 600 MB per task/);
+		expect(wordsIn(layout)).not.toContain('only on wrk1');
+		const { meter } = layout.rows[1]!;
+		expect(said([layout.rows[1]])).toMatch(/1\.46 GB of .* reserved/);
+		expect(meter!.lacking!.x + meter!.lacking!.width).toBeGreaterThan(meter!.width);
+		expect(textOf(story, about('web'))).toContain('Rules for web: only on workers, reserves 600 MB per task.');
+		expect(layoutOf(story).headings.map(({ text }) => text)).toEqual(['Reserved memory']);
+		expect(layoutOf(story, about('api')).rows.filter((row) => row.meter)).toEqual([]);
+	});
+
+	it.each([{ isAsked: true }, { hidesDiagnosis: true }])('shows the rules, but no reasons with %o', (held) => {
+		const reasons = /left to reserve|needs node|no suitable node|won't fit/;
+		const both = (options: Partial<SceneOptions>): string[] => {
+			const layout = layoutOf(story, options);
+			const names = tasksIn(layout).map(({ task }) => CLUSTER_TEXTS.en.replicas.label(task, 0));
+			return [[wordsIn(layout), ...names].join(' '), textOf(story, options)];
+		};
+		for (const words of both(about('web'))) expect(words).toMatch(reasons);
+		for (const words of both({ ...about('web'), ...held })) {
+			expect(words).not.toMatch(reasons);
+			expect(words).toMatch(/pending/i);
+			expect(words).toContain('only on workers');
+		}
+	});
+});
+
+it('marks the old copy of a task that runs twice, until it has stopped', () => {
+	const story = Story.swarm(1, 2).do(create('billing', '--constraint node.role==worker'));
+	const { node } = tasksIn(layoutOf(story))[0]!.task;
+	const layout = layoutOf(story.do(`fault partition ${node}`, 40), about('billing'));
+	const old = tasksIn(layout).filter(({ task }) => taskStyle(task) === 'old');
+	expect(old.map(({ task }) => task.node)).toEqual([node]);
+	expect(said(old)).toContain('old copy');
+	expect(said(layout.panel.services)).toContain('and 1 old copy');
+	expect(textOf(story, {})).toContain('billing.1 is running twice');
+	expect(wordsIn(layoutOf(story.do('fault heal', 60)))).not.toContain('copy');
+});
+
+it.each([
+	['fault kill task web.3', 2],
+	['fault kill task web.3', 0],
+	['wrk1$ docker stop {{container web}}', 0]
+])("doesn't bring back the task that `%s` ended when scaling to %i", (accident, replicas) => {
+	const story = Story.swarm(1, 2).do(create('web', '--replicas 3')).do(accident, 120);
+	story.do(`docker service scale -d web=${replicas}`);
+	expect(tasksIn(layoutOf(story)).map(({ task }) => task.state)).toEqual(Array(replicas).fill('running'));
+});
+
+it("doesn't call a volume new when a pinned task only comes back to it", () => {
+	const story = Story.swarm(1, 1).do(create('db', '--constraint node.hostname==wrk1 --mount src=data,dst=/data'));
+	const volumes = (): string => said(layoutOf(story).rows[1]!.volumes);
+	expect(volumes()).toContain('new');
+	story.do('fault power off wrk1', 40).do('fault power on wrk1', 60);
+	expect(volumes()).toBe('data no files');
+});
+
+it('says that a count is from the last report while there is no leader', () => {
+	const story = Story.swarm(2, 1).do(create('web', '--constraint node.role==worker')).do('fault power off mgr2');
+	expect(wordsIn(layoutOf(story))).toContain('at the last report');
+});
+
+it('says that no CPU is left, instead of "only 0"', () => {
+	const story = Story.swarm(1, 0).do(create('web', '--replicas 20 --reserve-cpu 1'));
+	expect(wordsIn(layoutOf(story, about('web')))).toContain('no CPU left');
+});
+
+it("ends a prediction's reasons when they stop being true, or at the next action", () => {
+	const story = Story.swarm(1, 2).do(create('web', '--replicas 3'));
+	const { view, sim } = story.world;
+	const question = { point: { at: 'node', service: 'web', targets: [['wrk1']] } } as Prediction;
+	const standing = (asked: Asked): string => standingOfReasons(asked, view, sim.now);
+	const askedNow = (): Asked => ({ question, guess: 0, result: { came: [0], at: sim.now } });
+	const first = askedNow();
+	expect(standing(first)).toBe('fresh');
+	story.do('docker service ls', 20);
+	expect(standing(first)).toBe('dated');
+	story.do('fault power off wrk1', 1);
+	const second = askedNow();
+	expect([standing(first), standing(second)]).toEqual(['over', 'fresh']);
+	story.do('', 40);
+	expect(standing(second)).toBe('over');
+});
+
+describe('with nine machines in two zones', () => {
+	const story = Story.swarm(5, 4);
+	const zones = { a: ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2'], b: ['mgr4', 'mgr5', 'wrk3', 'wrk4'] };
+	for (const [zone, machines] of Object.entries(zones))
+		for (const machine of machines) story.do(`docker node update --label-add zone=${zone} ${machine}`, 1);
+	story.do(create('web', '--replicas 6 --placement-pref spread=node.labels.zone'));
+	const spread = viewOf(story).nodeRows.flatMap(({ tasks }) => tasks);
+	story.do(create('db', '--constraint node.labels.zone==b --reserve-memory 1G'));
+	story.do(create('hog', '--mode global --reserve-memory 1200M --constraint node.labels.zone==a'));
+	story.do(create('api', '--replicas 5 --replicas-max-per-node 1')).do(create('agent', '--mode global'));
+	for (const machine of zones.b) story.do(`fault power off ${machine}`, 15);
+
+	it('says why a zone was chosen', () => {
+		const decisions = spread.map(({ placement }) => placement!).sort((a, b) => a.seq - b.seq);
+		const [first, second, , fourth] = decisions.map(({ choice, nodes }) =>
+			nodes.map((finding) => CLUSTER_TEXTS.en.replicas.verdict(finding, choice, 'web')[0]).join('\n')
+		);
+		expect(first).toMatch(/zone=. has 0 tasks of web, and no group has fewer/);
+		expect(second).toMatch(/zone=. is getting its share of web/);
+		expect(fourth).toMatch(/zone=. has 3 tasks of web/);
+	});
+
+	it('blames the constraint before the memory', () => {
+		const survivors = layoutOf(story, about('db')).rows.filter(({ node }) => zones.a.includes(node.mark.machine));
+		for (const row of survivors) expect(said([row])).toMatch(/^zone=a .*needs (node\.labels\.)?zone == b/);
+		expect(survivors).toHaveLength(5);
+	});
+
+	it('covers no label, whichever service is the subject', () => {
+		let pictures = 0;
+		for (const language of LANGUAGES)
+			for (const subject of [[], ['web'], ['db'], ['hog', 'db', 'api', 'web', 'agent']])
+				for (const [width, height] of [
+					[974, 316],
+					[574, 316],
+					[390, 180],
+					[974, 700]
+				]) {
+					layoutOf(story, { ...about(...subject), texts: CLUSTER_TEXTS[language] }, width, height);
+					pictures++;
+				}
+		console.log(`${pictures} pictures`);
+	});
+});
