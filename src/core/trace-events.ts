@@ -468,6 +468,11 @@ export interface JourneyReport {
 	hops: Hop[];
 	/** The index of the hop that caused the request to fail, if it failed. */
 	failedAt?: number;
+	/**
+	 * Set if a simulated visitor only tries machines that accept connections: behind a load balancer, or because the site's
+	 * name has several addresses.
+	 */
+	entry?: 'balancer' | 'addresses';
 	/** The service whose port was closed because it had no running task. */
 	idleService?: string;
 	/**
@@ -495,6 +500,8 @@ export interface VisitTally {
 export type LifecycleDetail =
 	/** The programs that the command line `id` is waiting for have changed. They're sampled once per second. */
 	| { what: 'programs'; where: string; id: number; programs: RunningProgram[] }
+	/** A site's first visitor has begun to wait for an answer, or the last one has stopped waiting. */
+	| { what: 'hanging'; site: string; isHanging: boolean }
 	/** Progress of a task. 'routed' means that it was added to its service's DNS records and load balancer. */
 	| { what: 'pulling' | 'pulled' | 'routed' | 'unrouted'; taskId: string }
 	/** The number of ports that a container listens on has changed. */

@@ -130,6 +130,12 @@ export class ClusterView {
 		if (this.rollouts) reduceRollouts(this.rollouts, event, this);
 		if (event.type === 'life') {
 			if (event.what === 'turn') this.machine(event.where).turns.set(event.port, event.next);
+			if (event.what === 'hanging') {
+				const site = this.visitors.get(event.site);
+				if (site) site.isHanging = event.isHanging;
+				this.version++;
+				this.changes++;
+			}
 			if (event.what === 'programs') {
 				const command = this.commands.findLast(({ id, machine }) => id === event.id && machine === event.where);
 				if (command) command.running = { programs: event.programs, since: event.t };
@@ -143,6 +149,7 @@ export class ClusterView {
 		reduceImages(this.images, event);
 		reducePlacements(this.placements, event);
 		if (event.type === 'journey') reduceJourneys(this.journeys, event, this.commands);
+		if (event.type === 'net.firewall') this.journeys.firewallSeq = event.seq;
 		if (event.type === 'command.part') {
 			const command = this.commands.findLast(({ id, machine }) => id === event.id && machine === event.where);
 			if (command) command.part = event.line;

@@ -67,6 +67,7 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 		site,
 		hops
 	} as Extract<TraceEvent, { type: 'journey' }>;
+	if (journey.entry) event.entry = journey.entry;
 	if (failedAt !== undefined) event.failedAt = failedAt;
 	if (failedAt !== undefined && isLeftToLogs(hops[failedAt]!, status, view)) event.isLeftToLogs = true;
 	const idle = failedAt !== undefined && idleServiceAt(hops[failedAt]!, view);

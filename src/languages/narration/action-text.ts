@@ -21,8 +21,10 @@ export function actionWordings(action: LastAction, now: number, language: Langua
 			t.dated(age, text)
 		);
 	// A request's outcome is for Ingress to draw, because it changes, and has a reason that may be withheld.
-	const textOf = (deed: Deed): string =>
-		deed.type === 'journey' ? t.sent(summarizeRequest(deed).address) : explain(deed, language);
+	const textOf = (deed: Deed): string => {
+		if (deed.type === 'net.firewall') return CLUSTER_TEXTS[language].ingress.access.changed(deed.where);
+		return deed.type === 'journey' ? t.sent(summarizeRequest(deed).address) : explain(deed, language);
+	};
 	const all = [...new Set(action.deeds.toSorted((a, b) => rankOf(a) - rankOf(b)).map(textOf))];
 	const wordings = all.length > 1 ? [...(all.length <= 3 ? [all.join(t.and)] : []), t.more(all[0]!)] : all;
 	return wordings.map((text) => t.dated(age, text));

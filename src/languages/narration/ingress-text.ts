@@ -1,7 +1,7 @@
 import type { Language } from '../../core/locale/languages.ts';
+import { ageOf } from './age.ts';
 import { explain } from './explain.ts';
 import { isOpen, type IngressRequest, type IngressViewModel } from '../../core/view/ingress/ingress.ts';
-import { isDirect } from '../../core/view/ingress/port-requests.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
@@ -16,20 +16,23 @@ export function describeRequest(flight: IngressRequest, language: Language): { h
 	};
 }
 
-function portSentences({ ports, rows }: IngressViewModel, language: Language): string[] {
+function portSentences({ ports, rows, port: shown }: IngressViewModel, language: Language): string[] {
 	const nodes = rows.filter(({ nodeId }) => nodeId !== '').length;
 	const { ingress: texts, space } = CLUSTER_TEXTS[language];
-	return ports.map((port) => {
-		const open = port.nodes.filter(({ state }) => isOpen(state));
-		const blocked = open.filter(({ gate }) => gate && gate.action !== 'pass').map(({ machine }) => machine);
-		const sentence = texts.published(port, open.length, nodes);
-		return blocked.length > 0 ? sentence + space + texts.access.blockedOn(blocked) : sentence;
-	});
+	return ports
+		.toSorted((a, b) => Number(b.port === shown) - Number(a.port === shown))
+		.map((port) => {
+			if (port.nodes.some(({ state }) => state === 'unknown')) return texts.publishes(port);
+			const open = port.nodes.filter(({ state }) => isOpen(state));
+			const blocked = open.filter(({ gate }) => gate && gate.action !== 'pass').map(({ machine }) => machine);
+			const sentence = texts.published(port, open.length, nodes);
+			return blocked.length > 0 ? sentence + space + texts.access.blockedOn(blocked) : sentence;
+		});
 }
 
 /** Builds the text alternative of the Ingress diagram. */
-export function ingressText(view: IngressViewModel, language: Language, { isAsked = false } = {}): TextAlternative {
-	const { ingress: texts, clock, space } = CLUSTER_TEXTS[language];
+export function ingressText(view: IngressViewModel, language: Language, { now = 0 } = {}): TextAlternative {
+	const { ingress: texts, clock, space, comma, stop } = CLUSTER_TEXTS[language];
 	const { table } = texts;
 	const tables: TextTable[] = [
 		{
@@ -39,7 +42,9 @@ export function ingressText(view: IngressViewModel, language: Language, { isAske
 				key: flight.key,
 				cells: [
 					String(flight.n ?? texts.client(flight)),
-					isDirect(flight.path) ? flight.address : `${flight.path[0]!.to!.name}:${flight.path[0]!.port}`,
+					flight.path[0]!.to?.kind === 'machine'
+						? `${flight.path[0]!.to.name}:${flight.path[0]!.port}`
+						: flight.address,
 					texts.answerOf(flight),
 					pathText(flight),
 					texts.rule(flight),
@@ -58,7 +63,7 @@ export function ingressText(view: IngressViewModel, language: Language, { isAske
 						machine,
 						gate && isOpen(state) ? texts.access.gate(gate) : `${port} ${table.portState[state]}`,
 						tasks.map(({ name }) => name).join(', ') || texts.noTask,
-						isAsked ? '' : (next?.name ?? '')
+						next?.name ?? ''
 					],
 					seq: view.rows.find((mark) => mark.machine === machine)?.seq
 				}))
@@ -90,10 +95,30 @@ export function ingressText(view: IngressViewModel, language: Language, { isAske
 		}
 	];
 	const story = view.flight && describeRequest(view.flight, language);
+	const { flight, burst, port, pending, stages } = view;
+	const isUnpublished = stages.some(({ stops }) => stops.some(({ doubt }) => doubt === 'unpublished'));
+	const endedAt = burst?.t ?? (flight?.by === 'visitor' || flight?.isWaiting ? undefined : flight?.t);
+	const age = endedAt === undefined ? undefined : ageOf(now - endedAt, language);
+	const { total, answers, failures } = texts.burst;
 	const sentences = [
-		...(view.ports.length > 0 ? portSentences(view, language) : [texts.nothingPublished]),
+		...(isUnpublished ? [texts.notPublished(port!)] : view.ports.length > 0 ? [] : [texts.nothingPublished]),
+		...portSentences(view, language),
+		...(pending.length > 0 ? [texts.pending(pending) + stop] : []),
 		...(view.requests > 0 ? [texts.total(view.requests, view.failures)] : []),
-		...(story ? [story.headline, ...story.details] : [])
+		...(burst
+			? [
+					[
+						total(burst),
+						...burst.answers.map(answers),
+						...burst.failures.map(failures),
+						...(burst.ports ? texts.burst.ports(burst.ports) : [])
+					].join(comma) + stop
+				]
+			: []),
+		...(story ? [story.headline, ...story.details] : []),
+		...(flight?.isExposed ? [texts.exposed + stop] : []),
+		...(flight?.entry ? [texts.entries[flight.entry]] : []),
+		...(age ? [texts.endedAgo(age)] : [])
 	];
 	return { sentence: sentences.join(space), tables: tables.filter(({ rows }) => rows.length > 0) };
 }

@@ -67,7 +67,7 @@ export type Leg =
 			));
 
 /** After this many virtual ms, a pending request is reported to the trace without waiting for it to finish. */
-const WAITING_MS = 1000;
+export const WAITING_MS = 1000;
 
 /**
  * The path of one request through the routing mesh, proxies and applications. The current journey (`Trace.journey`)
@@ -85,6 +85,7 @@ export class Journey {
 	report: JourneyReport | undefined;
 	/** For a simulated visitor's request: the site, and whether the visitor received the page. */
 	visit: { site: string; isServed: boolean } | undefined;
+	entry: JourneyReport['entry'];
 
 	constructor(
 		private readonly sim: Sim,

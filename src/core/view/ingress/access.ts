@@ -1,4 +1,4 @@
-import type { Hop, PortAccess } from '../../trace-events.ts';
+import type { Hop, JourneyReport, PortAccess } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import { accessTo } from './firewall.ts';
 import { groupBy } from '../group-by.ts';
@@ -18,6 +18,8 @@ export interface InterfaceAccess {
 	closed: string[];
 	/** True if `open` only lists what ufw allows, without the ports that bypass it. */
 	isUfwOnly: boolean;
+	/** True if the machine has a firewall, even if it blocks none of these ports, or the learner is to find out which. */
+	isOn: boolean;
 }
 
 export interface MachineAccess {
@@ -63,7 +65,7 @@ export function hidesBypass(view: ClusterView): boolean {
 export function accessOf(
 	rows: readonly MachineMark[],
 	view: ClusterView,
-	isBypassHidden: boolean
+	{ isBypassHidden, hidesDiagnosis }: { isBypassHidden: boolean; hidesDiagnosis: boolean }
 ): Record<string, MachineAccess> {
 	const found: Record<string, MachineAccess> = {};
 	if (view.seenBy !== '') return found;
@@ -74,7 +76,8 @@ export function accessOf(
 		const { address = '', publicAddress, isOutside = false } = view.machines.get(machine) ?? {};
 		const ports = (view.faults.access?.[machine] ?? []).filter(({ protocol }) => needsEsp || protocol !== 'esp');
 		const isFiltering = ports.some(({ outside, neighbours }) => outside ?? neighbours);
-		if (!isRented && !isFiltering) continue;
+		const isOn = isFiltering || view.faults.firewalls?.[machine]?.isOn === true;
+		if (!isRented && !isOn) continue;
 		const card = (network: InterfaceAccess['network'], name: string, own: string): InterfaceAccess => {
 			const side = network === 'public' ? 'outside' : 'neighbours';
 			const isUfwOnly =
@@ -83,7 +86,15 @@ export function accessOf(
 				.filter(({ published }) => isFiltering && (published?.boundTo ?? own) === own)
 				.filter((one) => !isBypassHidden || !one.published?.bypasses || one[side]);
 			const [open, closed] = [portNames(here, (one) => !one[side]), portNames(here, (one) => Boolean(one[side]))];
-			return { network, name, address: own, open, closed, isUfwOnly };
+			const isVeiled = hidesDiagnosis && network !== 'public';
+			return {
+				network,
+				name,
+				address: own,
+				...(isVeiled ? { open: [], closed: [] } : { open, closed }),
+				isUfwOnly,
+				isOn
+			};
 		};
 		const cards = publicAddress
 			? [card('public', 'eth0', publicAddress), card('private', 'eth1', address)]
@@ -128,6 +139,16 @@ export function gatesOf(port: number, machines: readonly string[], view: Cluster
 
 /** Returns true if a firewall dropped or rejected this hop. */
 export const isBlocked = ({ firewall }: Hop): boolean => firewall !== undefined && firewall.action !== 'pass';
+
+/** Returns true if the firewall that has stopped a request still blocks its port. */
+export function isStillBlocked({ hops, failedAt }: JourneyReport, view: ClusterView): boolean {
+	const hop = hops[failedAt ?? -1];
+	if (!hop || !isBlocked(hop)) return false;
+	const { machine, port, protocol } = hop.firewall!;
+	const access = view.faults.access?.[machine]?.find((one) => one.port === port && one.protocol === protocol);
+	const isStranger = hop.from.kind === 'outside' || view.machines.get(hop.from.machine)?.isOutside;
+	return (isStranger ? access?.outside : access?.neighbours) !== undefined;
+}
 
 /** Returns true if a hop never got into the receiver's machine. */
 export const isLost = (hop: Hop): boolean => isBlocked(hop) || hop.failure === 'unreachable';

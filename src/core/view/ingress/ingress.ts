@@ -1,11 +1,15 @@
 import type { Hop, HopFailure, Party } from '../../trace-events.ts';
 import type { ClusterView, SeenEvent } from '../cluster.ts';
-import { currentRequest, lastAction } from '../requests/current-request.ts';
+import { currentRequest } from '../requests/current-request.ts';
 import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
 import { groupBy } from '../group-by.ts';
-import { accessOf, gatesOf, hidesBypass, isLost, type FirewallGate, type MachineAccess } from './access.ts';
-import { failureOf, isDirect, pathOf, portRequests } from './port-requests.ts';
+import { standingOf } from '../lifetime.ts';
+import { NO_SUBJECT, type Subject } from '../subject.ts';
+import { addressOf, burstOf, requestOf, standingRequests, type Burst } from './standing-requests.ts';
+import { accessOf, gatesOf, hidesBypass, isBlocked, isLost, type FirewallGate, type MachineAccess } from './access.ts';
+import { withoutId } from '../text/names.ts';
+import { failureOf, isDirect, isDrawn, pathOf, portRequests } from './port-requests.ts';
 import { hasLostReceiver, isOutdated } from '../requests/request-journey.ts';
 import type { MachineMark, ShapeOf } from '../machine-mark.ts';
 import { replicasView, type NodeRow, type ReplicasViewModel, type TaskMark } from '../replicas/replicas.ts';
@@ -23,15 +27,21 @@ export interface IngressViewModel {
 	ports: PublishedPort[];
 	/** The request that the diagram is showing. */
 	flight: IngressRequest | undefined;
+	/** The last command's requests, if it has sent several. */
+	burst: Burst | undefined;
+	/** The port that the columns are about, even if no service publishes it. */
+	port: number | undefined;
+	/** The names of the tasks behind that port that have no node yet. */
+	pending: string[];
 	/**
 	 * The diagram's columns: one per hop of the request, with all possible targets of that hop. Without a request, they
 	 * show a port and its tasks.
 	 */
 	stages: IngressStage[];
 	/**
-	 * Counts of requests between adjacent columns. `from` and `to` are `Stop` keys. `failures` counts the learner's
-	 * requests that failed on this link, which aren't part of `count`. `isLost` is true if the latest of those never got
-	 * into the receiver's machine. Beside a request, `count` only covers those to the same address.
+	 * The links between adjacent columns that requests have taken, and still would. `from` and `to` are `Stop` keys.
+	 * `failures` counts the learner's requests that failed on this link, which aren't part of `count`. `isLost` is true if
+	 * the latest of those never got into the receiver's machine.
 	 */
 	traffic: { from: string; to: string; count: number; failures: number; isLost: boolean }[];
 	/** The requests that the user can select: one simulated visitor per site, then recent requests, newest first. */
@@ -42,9 +52,9 @@ export interface IngressViewModel {
 
 /**
  * A published port's state on one node. 'host-elsewhere' means that it's a host-mode port with no task on this node,
- * and 'none' that it's closed.
+ * and 'none' that it's closed. 'unknown' is for a node without a task, while a prediction is open.
  */
-export type PortState = 'open' | 'host' | 'host-elsewhere' | 'none';
+export type PortState = 'open' | 'host' | 'host-elsewhere' | 'none' | 'unknown';
 
 export interface PublishedPort {
 	key: string;
@@ -57,6 +67,13 @@ export interface PublishedPort {
 }
 
 export interface IngressRequest extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
+	entry: JourneyView['entry'];
+	/** True if the request has used the connection of the one before it. */
+	isKept: boolean;
+	/** True if a stranger has reached a port that's only meant for the swarm's nodes. */
+	isExposed: boolean;
+	/** True if a firewall has stopped the request, and the learner is to find out why. */
+	isVeiled: boolean;
 	key: string;
 	/** The trace event used to describe this request. */
 	event: SeenEvent;
@@ -88,6 +105,8 @@ export interface IngressStage {
 	isService: boolean;
 	/** The image name of a standalone container, such as 'haproxy'. */
 	image?: string;
+	/** The overlay network on which another service has reached these tasks. */
+	network?: string;
 	stops: Stop[];
 }
 
@@ -98,13 +117,15 @@ export interface Stop {
 	name: string;
 	/** True for a closed port, a removed task, or a name that didn't resolve. */
 	isAbsent: boolean;
+	/** Set for a port that no service publishes, or whose state would answer an open prediction. */
+	doubt?: 'unpublished' | 'asked' | undefined;
 	/** True if the selected request passed through this stop. */
 	isChosen: boolean;
 	/** For a client, the request that it has sent. */
 	request?: IngressRequest;
 	/** A word that a still shows in the stop's box. */
 	tag?: string | undefined;
-	/** Number of requests that a task has answered, or that were answered through a port. A task's count includes its predecessors in the same slot. */
+	/** Number of requests that a task has answered in this step, including its predecessors in the same slot. */
 	count: number;
 	task?: TaskMark;
 	gate?: FirewallGate | undefined;
@@ -115,25 +136,35 @@ export interface Stop {
 /** Matches the client programs that are commonly used to send requests. */
 const CLIENTS = /\b(?:curl|wget|redis-cli|telnet|nc|ab)\b/;
 
+/** The ports on which nodes talk to each other. */
+const SWARM_PORTS = [2377, 4789, 7946];
+
+/** What the diagram prefers, and what it holds back. */
+export interface IngressFocus {
+	subject?: Subject | undefined;
+	isAsked?: boolean | undefined;
+	hidesDiagnosis?: boolean | undefined;
+}
+
 export const requestKey = (seq: number): string => `request ${seq}`;
 
 export const isOpen = (state: PortState): boolean => state === 'open' || state === 'host';
 
 /**
  * Builds the view model of the Ingress diagram.
- * @param wanted key of the request or port to show; defaults to the latest request, or else the first port
+ * @param wanted key of the request or port to show; defaults to the latest request, or else the subject's port
  */
-export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string): IngressViewModel {
+export function ingressView(
+	view: ClusterView,
+	shapeOf: ShapeOf,
+	wanted?: string,
+	{ subject = NO_SUBJECT, isAsked = false, hidesDiagnosis = false }: IngressFocus = {}
+): IngressViewModel {
 	const replicas = replicasView(view, shapeOf);
 	const { services, nodeRows } = replicas;
 	const { ways, recent, visits } = portRequests(view);
-	const last = [...visits, ...recent].map((journey) => ingressRequestOf(journey, view));
-	const current = currentRequest(view);
-	const latest =
-		last.find(({ key }) => current && key === requestKey(current.seq)) ??
-		(last[0] && (isOldFailure(last[0], view) || hasLostReceiver(last[0].path, view)) ? undefined : last[0]);
-	const isCutOff = ({ seq, hops }: Pick<JourneyView, 'seq' | 'hops'>): boolean => precedesSplit(seq, hops, replicas);
-	const usual = latest && isCutOff({ seq: latest.event.seq, hops: latest.path }) ? undefined : latest;
+	const requests = new Map([...visits, ...recent].map((one) => [one, ingressRequestOf(one, view, hidesDiagnosis)]));
+	const last = [...requests.values()];
 	const published = services.flatMap(({ name, ports }) =>
 		ports
 			.filter(({ protocol, published: port }) => protocol === 'tcp' && port > 0)
@@ -145,73 +176,118 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 				mode
 			}))
 	);
-	const isPortWanted = published.some(({ key }) => key === wanted);
-	const flight = isPortWanted ? undefined : (last.find(({ key }) => key === wanted) ?? usual);
+	const isSubject = ({ port, service }: Pick<PublishedPort, 'port' | 'service'>): boolean =>
+		subject.ports.includes(port) || subject.services.includes(service);
+	const isCutOff = ({ seq, hops }: JourneyView): boolean => precedesSplit(seq, hops, replicas);
+	const isVisitShown = (one: JourneyView): boolean => {
+		const holds = !hasLostReceiver(pathOf(one), view) && !isCutOff(one);
+		const isProblem = view.visitors.get(one.site)!.everyMs > 0;
+		const isAside = published.some(isSubject) && !one.hops.some(isSubject) && !failureOf(one);
+		return !isAside && standingOf(one, view, view.now, { holds, isProblem }) !== 'over';
+	};
+	const visit = visits.find(isVisitShown);
+	const standing = standingRequests(recent, view);
+	const [newest] = recent;
+	const isOwnFirst =
+		!visit ||
+		(newest?.by === 'program'
+			? standingOf(newest, view, view.now) === 'fresh'
+			: currentRequest(view) !== undefined && standing.length > 0);
+	const usual = isOwnFirst ? standing[0] : visit;
+	const wantedPort = published.find(({ key }) => key === wanted);
+	const isPortWanted = wantedPort !== undefined;
+	const journey = isPortWanted ? undefined : ([...requests].find(([, { key }]) => key === wanted)?.[0] ?? usual);
+	const flight = journey && requests.get(journey);
+	const burst = isOwnFirst && !isPortWanted && journey === usual ? burstOf(recent, view) : undefined;
 	const nodes = nodesOf(nodeRows, flight, view);
 	const rows = nodes.map(({ mark }) => mark);
 	const machines = rows.map(({ machine }) => machine);
 	const isBypassHidden = !isPortWanted && hidesBypass(view);
 	const gated = isBypassHidden ? [] : machines;
-	const gates = new Map(published.map(({ port }) => [port, gatesOf(port, gated, view)]));
+	const isTried = (port: number, machine: string): boolean =>
+		[...standing, ...visits].some(({ hops: [first] }) => first!.port === port && first!.to?.machine === machine);
+	const gatesAt = (port: number, some: readonly string[]): Map<string, FirewallGate> =>
+		new Map(
+			[...gatesOf(port, some, view)].filter(
+				([machine, { action }]) => (!isAsked || isTried(port, machine)) && (!hidesDiagnosis || action === 'pass')
+			)
+		);
+	const gates = new Map(published.map(({ port }) => [port, gatesAt(port, gated)]));
 	const byId = new Map(nodes.flatMap(({ tasks }) => tasks.map((task) => [task.id, task] as const)));
 	const nextAt = (port: Omit<PublishedPort, 'nodes'>, machine: string): TaskMark | undefined =>
-		stateOf(port, machine, view) === 'open' ? byId.get(view.machine(machine).turns.get(port.port) ?? '') : undefined;
+		!isAsked && stateOf(port, machine, view) === 'open'
+			? byId.get(view.machine(machine).turns.get(port.port) ?? '')
+			: undefined;
 	const ports = published.map((port): PublishedPort => ({
 		...port,
 		nodes: nodes
 			.filter(({ mark }) => !view.machines.get(mark.machine)?.isOutside)
-			.map(({ mark: { machine }, tasks }) => ({
-				machine,
-				state: stateOf(port, machine, view),
-				gate: gates.get(port.port)!.get(machine),
-				next: nextAt(port, machine),
-				tasks: tasks.filter((task) => task.service === port.service && isShown(task))
-			}))
+			.map(({ mark: { machine }, tasks: all }) => {
+				const tasks = all.filter((task) => task.service === port.service && isShown(task));
+				const isUnknown = isAsked && tasks.length === 0 && !isTried(port.port, machine);
+				return {
+					machine,
+					state: isUnknown ? 'unknown' : stateOf(port, machine, view),
+					gate: gates.get(port.port)!.get(machine),
+					next: nextAt(port, machine),
+					tasks
+				};
+			})
 	}));
-	const stages = flight
-		? stagesOf(flight, ports, nodes, view)
-		: idleStages(
-				ports.find(({ key }) => key === wanted) ??
-					ports.find(({ port }) => blockedFromOutside(view, port).length > 0) ??
-					ports[0],
-				nodes
-			);
+	const idlePort =
+		wantedPort?.port ??
+		(burst && ports.find(({ port }) => port === newest!.hops[0]!.port)?.port) ??
+		subject.ports.find((port) => ports.some((one) => one.port === port)) ??
+		ports.find(({ service }) => service === subject.services[0])?.port ??
+		subject.ports.find((port) => replicas.inSwarm && !SWARM_PORTS.includes(port)) ??
+		(ports.find(isSubject) ?? ports.find(({ port }) => blockedFromOutside(view, port).length > 0) ?? ports[0])?.port;
+	const stages = flight ? stagesOf(flight, ports, nodes, view) : idleStages(idlePort, ports, nodes, subject, view);
 	const entrance = stages.find(({ kind }) => kind === 'port');
 	if (entrance && (!flight || flight.from.kind === 'outside' || view.machines.get(flight.from.machine)?.isOutside)) {
-		const inFront = gatesOf(entrance.port, gates.has(entrance.port) ? gated : machines, view);
+		const inFront = gatesAt(entrance.port, gates.has(entrance.port) ? gated : machines);
 		for (const stop of entrance.stops) stop.gate = inFront.get(stop.machine);
 	}
-	if (flight && isDirect(flight.path)) addOtherSenders(stages, flight, last, nodes);
+	const beside = journey && standing.includes(journey) ? standing : journey ? [journey] : [];
+	if (flight)
+		addOtherSenders(
+			stages,
+			beside.map((one) => requests.get(one)!),
+			nodes
+		);
 	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
-	countAnswers(stages, ways);
+	if (!journey || isDrawn(journey)) countAnswers(stages, ways);
+	// Visitors come in at every node, but only one node's choices are drawn, because the lines would tangle.
+	const visitPaths = ways
+		.filter((way) => way.site === journey?.site && way.by === 'visitor' && !failureOf(way))
+		.filter((way) => !precedesOutage(way, view) && !hasLostReceiver(way.hops, view) && !isCutOff(way))
+		.map((way) => (way.hops[0]!.to?.name === flight!.path[0]!.to?.name ? way : { ...way, hops: way.hops.slice(0, 1) }));
+	const behind = new Set(published.filter(({ port }) => port === entrance?.port).map(({ service }) => service));
+	const store = view.bestStore();
+	const pending = [...(store?.tasks.values() ?? [])].filter(
+		(task) => task.state === 'pending' && isWanted(task) && behind.has(store!.services.get(task.serviceId)?.name ?? '')
+	);
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
 		replicas,
 		rows,
-		access: accessOf(rows, view, isBypassHidden),
+		access: accessOf(rows, view, { isBypassHidden, hidesDiagnosis }),
 		ports,
 		flight,
+		burst,
+		port: entrance?.port,
+		pending: pending.map(({ name }) => withoutId(name)),
 		stages,
 		traffic: trafficOf(
 			stages,
-			ways
-				.filter((way) => !flight || failureOf(way) !== undefined || addressOf(way) === flight.address)
-				.filter((way) => !precedesOutage(way, view) && !hasLostReceiver(way.hops, view) && !isCutOff(way))
+			journey?.by === 'visitor'
+				? visitPaths
+				: beside.map((one) => ({ ...one, count: Math.min(1, one.count) })).reverse()
 		),
 		last,
 		requests: total(ways),
 		failures: total(ways.filter(failureOf))
 	};
 }
-
-/**
- * Returns true if a request's failure may have been fixed since. For a closed port, any later command counts, because
- * the ports of standalone containers aren't tracked.
- */
-const isOldFailure = (flight: IngressRequest, view: ClusterView): boolean =>
-	flight.by !== 'visitor' &&
-	flight.failure !== undefined &&
-	(flight.isPast || (flight.failure === 'closed' && (lastAction(view)?.at ?? 0) > flight.t));
 
 /** Returns true for a path that visitors haven't taken since their requests began to fail, so it may be broken now. */
 function precedesOutage({ by, site, t }: JourneyView, view: ClusterView): boolean {
@@ -227,11 +303,6 @@ function precedesSplit(seq: number, hops: readonly Hop[], { nodeRows, splitSeq =
 		seq < splitSeq &&
 		hops.some(({ from, to, isAnswered }) => isAnswered && to && (sideOf(from) ?? sideOf(to)) !== sideOf(to))
 	);
-}
-
-function addressOf({ host, hops }: JourneyView): string {
-	const { port } = hops[0]!;
-	return port === 80 ? host : `${host}:${port}`;
 }
 
 const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === '' || task.lost === 'unnoticed');
@@ -257,19 +328,16 @@ function stateOf({ port, service, mode }: Omit<PublishedPort, 'nodes'>, name: st
 	return mode === 'host' ? 'host-elsewhere' : 'none';
 }
 
-function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressRequest {
-	const { by, from, site, status, text, ms, t, seq, count } = journey;
+function ingressRequestOf(whole: JourneyView, view: ClusterView, hidesDiagnosis: boolean): IngressRequest {
+	const isVeiled = hidesDiagnosis && whole.hops.some(isBlocked);
+	const journey = isVeiled ? { ...whole, hops: whole.hops.map(({ firewall: _, ...hop }) => hop) } : whole;
+	const { by, from, site, entry, status, text, ms, t, seq, count } = journey;
 	const taskOf = (id: string) => view.bestStore()?.tasks.get(id) ?? view.gone.get(id);
 	// Name a global service's task after the service, because its own name ends in a long node ID.
 	const named = (party: Party): Party => (taskOf(party.taskId)?.slot === 0 ? { ...party, name: party.service } : party);
 	const path = pathOf(journey).map((hop) => ({ ...hop, from: named(hop.from), ...(hop.to && { to: named(hop.to) }) }));
-	const { port, to } = path[0]!;
 	const isVisitor = by === 'visitor';
-	const request = isVisitor
-		? undefined
-		: view.requests.findLast(
-				(one) => one.seqs[0]! <= seq && one.at >= t - ms && one.to === to?.name && one.port === port
-			);
+	const request = isVisitor ? undefined : requestOf(journey, view);
 	const command = view.commands.findLast(
 		({ machine, at, code, endedAt }) => machine === from.machine && at <= t - ms && (code === undefined || endedAt >= t)
 	);
@@ -277,12 +345,20 @@ function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressReque
 	const failure = failureOf(journey);
 	return {
 		key: isVisitor ? `site ${site}` : requestKey(seq),
-		event: (failure && view.visitors.get(site)?.typicalFailure?.visit) ?? { cause: 0, ...journey, type: 'journey' },
+		event: (failure && !isVeiled ? view.visitors.get(site)?.typicalFailure?.visit : undefined) ?? {
+			cause: 0,
+			...journey,
+			type: 'journey'
+		},
 		n: request?.n,
 		by,
 		from: named(from),
 		site,
-		address: addressOf(journey),
+		entry,
+		isKept: request?.isKept ?? false,
+		isExposed: !failure && SWARM_PORTS.includes(path[0]!.port) && view.machines.get(from.machine)?.isOutside === true,
+		isVeiled,
+		address: entry ? site.replace(/^\w+:\/\//, '').replace(/^\d+(\/|$)/, ':$&') : addressOf(journey),
 		program: CLIENTS.exec(command?.line ?? '')?.[0] ?? '',
 		path,
 		failure,
@@ -306,9 +382,15 @@ function stopAt(machine: string, name: string, rest: Partial<Stop>): Stop {
 }
 
 function portStage(port: number, published: readonly PublishedPort[]): IngressStage {
-	const stops = (published[0]?.nodes ?? []).map(({ machine, next }, i) =>
-		stopAt(machine, String(port), { next, isAbsent: !published.some(({ nodes }) => isOpen(nodes[i]!.state)) })
-	);
+	const stops = (published[0]?.nodes ?? []).map(({ machine, next }, i) => {
+		const states = published.map(({ nodes }) => nodes[i]!.state);
+		const isUnknown = !states.some(isOpen) && states.includes('unknown');
+		return stopAt(machine, String(port), {
+			next,
+			isAbsent: !states.some(isOpen),
+			...(isUnknown && { doubt: 'asked' })
+		});
+	});
 	return { kind: 'port', name: '', port, rule: published[0]?.mode ?? '', isService: false, stops };
 }
 
@@ -321,8 +403,52 @@ function taskStage(service: string, port: number, nodes: readonly NodeRow[], cho
 	return { kind: 'tasks', name: service, port, rule: '', isService: service !== '', stops };
 }
 
-function idleStages(port: PublishedPort | undefined, nodes: readonly NodeRow[]): IngressStage[] {
-	return port ? [portStage(port.port, [port]), taskStage(port.service, port.target, nodes)] : [];
+/** Returns one column for the tasks of several services, such as those that share a port in host mode. */
+function sharedStage(
+	services: readonly string[],
+	port: number,
+	nodes: readonly NodeRow[],
+	chosenId = ''
+): IngressStage {
+	const names = [...new Set(services)];
+	const stops = names.flatMap((name) => taskStage(name, port, nodes, chosenId).stops);
+	return { ...taskStage('', port, []), name: names.join(', '), isService: true, stops };
+}
+
+function stageBehind(own: readonly PublishedPort[], nodes: readonly NodeRow[], chosenId = ''): IngressStage {
+	const target = own.every((one) => one.target === own[0]!.target) ? own[0]!.target : 0;
+	return sharedStage(
+		own.map(({ service }) => service),
+		target,
+		nodes,
+		chosenId
+	);
+}
+
+function idleStages(
+	port: number | undefined,
+	ports: readonly PublishedPort[],
+	nodes: readonly NodeRow[],
+	{ services }: Subject,
+	view: ClusterView
+): IngressStage[] {
+	if (port === undefined) return [];
+	const own = ports.filter((one) => one.port === port);
+	if (own.length > 0) return [portStage(port, own), stageBehind(own, nodes)];
+	const stops = nodes
+		.filter(({ mark }) => !view.machines.get(mark.machine)?.isOutside)
+		.map(({ mark }) => stopAt(mark.machine, String(port), { isAbsent: true, doubt: 'unpublished' }));
+	return [{ ...portStage(port, []), stops }, ...(services.length > 0 ? [sharedStage(services, 0, nodes)] : [])];
+}
+
+/** Returns the overlay network that two services share. */
+function networkBetween({ from, service }: Hop, view: ClusterView): string | undefined {
+	const store = view.bestStore();
+	const [own = [], other = []] = [from.service, service].map((name) =>
+		[...(store?.services.values() ?? [])].find((one) => one.name === name)?.networks?.map(({ id }) => id)
+	);
+	const shared = own.filter((id) => other.includes(id)).map((id) => store!.networks.get(id)?.name);
+	return shared.find((name) => name !== 'ingress');
 }
 
 function stagesOf(
@@ -340,9 +466,14 @@ function stagesOf(
 			const stage = portStage(port, rule === 'container' ? [] : ports.filter((one) => one.port === port));
 			const asked = stage.stops.find(({ machine }) => machine === to.machine);
 			const isAbsent = rule ? rule !== 'container' : !hop.isAnswered;
-			if (asked) asked.isChosen = true;
+			if (asked) Object.assign(asked, { isChosen: true, doubt: undefined }, asked.doubt && { isAbsent });
 			else stage.stops.push(stopAt(to.machine, String(port), { isChosen: true, isAbsent }));
 			return { ...stage, rule: stage.rule || (rule ?? '') };
+		}
+		const sharing = hop.rule === 'host' ? ports.filter((one) => one.port === path[i - 1]?.port) : [];
+		if (sharing.length > 1) {
+			const shared = stageBehind(sharing, nodes, to?.taskId);
+			if (shared.stops.some(({ isChosen }) => isChosen)) return shared;
 		}
 		const stage = taskStage(service, port, nodes, to?.taskId);
 		const name = to?.name ?? (hop.name || service);
@@ -352,28 +483,32 @@ function stagesOf(
 			stage.stops.push(stopAt((to ?? hop.from).machine, name, { isChosen: true, isAbsent: !to || service !== '' }));
 		const containers = [...(view.machines.get(to?.machine ?? '')?.containers.values() ?? [])];
 		const image = containers.find((one) => service === '' && one.name === name)?.image.replace(/^.*\/|[:@].*/g, '');
-		return { ...stage, name: service || name, ...(image && { image }) };
+		const network = i === 0 && to ? networkBetween(hop, view) : undefined;
+		return { ...stage, name: service || name, ...(image && { image }), ...(network && { network }) };
 	});
 	const end = stages.at(-1)!;
-	const behind = end.kind === 'port' ? ports.find(({ port }) => port === end.port) : undefined;
+	const behind = end.kind === 'port' ? ports.filter(({ port }) => port === end.port) : [];
 	return [
 		{ kind: 'client', name: address, port: 0, rule: '', isService: false, stops: [client] },
 		...stages,
-		...idleStages(behind, nodes).slice(1)
+		...(behind.length > 0 ? [stageBehind(behind, nodes)] : [])
 	];
 }
 
-/** Adds the other machines that have tried the same container address, because it means something else on each. */
+/**
+ * Adds the clients of earlier requests. If they've tried a container's own address, it adds what they found there, because
+ * the address means something else on each machine.
+ */
 function addOtherSenders(
 	[clients, targets]: readonly IngressStage[],
-	flight: IngressRequest,
-	all: readonly IngressRequest[],
+	requests: readonly IngressRequest[],
 	nodes: readonly NodeRow[]
 ): void {
-	for (const request of all) {
-		const { from, path, address } = request;
-		if (address !== flight.address || clients!.stops.some(({ machine }) => machine === from.machine)) continue;
+	for (const request of requests) {
+		const { from, path } = request;
+		if (from.machine === '' || clients!.stops.some(({ machine }) => machine === from.machine)) continue;
 		clients!.stops.push(stopAt(from.machine, from.name, { request }));
+		if (!isDirect(path) || targets!.kind !== 'tasks') continue;
 		const { to, name } = path[0]!;
 		const target = stopAt((to ?? from).machine, to?.name ?? name, {
 			isAbsent: !to,
@@ -390,21 +525,15 @@ function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyVie
 		service !== '' && /^\.\d+$/.test(name.slice(service.length)) ? name : `${service || name} ${machine}`;
 	const counts = new Map<string, number>();
 	for (const { hops, count } of ways) {
-		const slots = hops.flatMap(({ to, port, isAnswered }) =>
-			!to || !isAnswered
-				? []
-				: to.kind === 'container'
-					? slotOf(to.name, to.service, to.machine)
-					: `${to.machine}:${port}`
+		const slots = hops.flatMap(({ to, isAnswered }) =>
+			to?.kind === 'container' && isAnswered ? slotOf(to.name, to.service, to.machine) : []
 		);
 		for (const slot of new Set(slots)) counts.set(slot, (counts.get(slot) ?? 0) + count);
 	}
-	for (const { kind, name, port, isService, stops } of stages) {
-		if (kind === 'client') continue;
+	for (const { kind, name, isService, stops } of stages) {
+		if (kind !== 'tasks') continue;
 		const keyOf = (stop: Stop): string =>
-			kind === 'port'
-				? `${stop.machine}:${port}`
-				: slotOf(stop.name, stop.task?.service ?? (isService ? name : ''), stop.machine);
+			slotOf(stop.name, stop.task?.service ?? (isService ? name : ''), stop.machine);
 		for (const [slot, same] of groupBy(stops, keyOf))
 			(same.find(({ task }) => task && isWanted(task)) ?? same[0]!).count = counts.get(slot) ?? 0;
 	}
@@ -413,15 +542,15 @@ function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyVie
 function trafficOf(stages: readonly IngressStage[], ways: readonly JourneyView[]): IngressViewModel['traffic'] {
 	const keys = new Set(stages.flatMap(({ stops }) => stops.map(({ key }) => key)));
 	const links = new Map<string, IngressViewModel['traffic'][number]>();
-	for (const way of ways.filter((one) => one.count > 0 && (one.by !== 'visitor' || !failureOf(one)))) {
-		const hasFailed = failureOf(way) !== undefined;
+	for (const way of ways.filter(({ count }) => count > 0)) {
 		const stops = [
 			`${way.from.machine} ${way.from.name}`,
 			...pathOf(way).map(({ from, to, port, name }) =>
 				to ? to.taskId || `${to.machine} ${to.kind === 'machine' ? port : to.name}` : `${from.machine} ${name}`
 			)
 		];
-		for (let i = hasFailed ? stops.length - 1 : 1; i < stops.length; i++) {
+		for (let i = 1; i < stops.length; i++) {
+			const hasFailed = i === stops.length - 1 && failureOf(way) !== undefined;
 			const stage = stages.findIndex((_, at) => keys.has(`${at} ${stops[i]}`) && keys.has(`${at - 1} ${stops[i - 1]}`));
 			if (stage < 0) continue;
 			const [from, to] = [`${stage - 1} ${stops[i - 1]}`, `${stage} ${stops[i]}`];

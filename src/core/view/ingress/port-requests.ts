@@ -1,18 +1,20 @@
 import type { Hop, HopFailure } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
+import { runsClientFor } from '../reducers/command-effects.ts';
 import type { RequestView } from '../reducers/requests.ts';
 import { shownReason } from '../reducers/visitors.ts';
 import { reasonOfVisit } from '../requests/request-summary.ts';
 import { countedWays, pollTest } from '../requests/counted-requests.ts';
 import { groupBy } from '../group-by.ts';
+import { isBlocked, isStillBlocked } from './access.ts';
 import { asJourney, isOutdated } from '../requests/request-journey.ts';
 
 /** The requests sent to machines' ports, or from a machine straight to a container, during the current lesson step. */
 export interface PortRequests {
 	/** The latest request for each distinct path, with that path's total count. */
 	ways: JourneyView[];
-	/** Recent requests, newest first, excluding simulated visitors. */
+	/** Recent requests, newest first, excluding simulated visitors. Includes those that a command sent from a container. */
 	recent: JourneyView[];
 	/** One representative simulated request for each site. Failures come first. */
 	visits: JourneyView[];
@@ -40,14 +42,16 @@ export function portRequests(view: ClusterView): PortRequests {
 		.map((one) => asJourney(one, isRegistryProbe(one, view)));
 	const isPoll = pollTest(view);
 	const ways = [...countedWays(view), ...others].filter(counts);
+	const isRepaired = (one: JourneyView): boolean =>
+		one.seq < view.journeys.firewallSeq && one.hops.some(isBlocked) && !isStillBlocked(one, view);
 	const sites = groupBy(
-		ways.filter(({ by }) => by === 'visitor'),
+		ways.filter((one) => one.by === 'visitor' && !isRepaired(one)),
 		({ site }) => site
 	);
 	return {
 		ways,
-		recent: [...view.journeys.recent, ...others]
-			.filter((one) => counts(one) && !isPoll(one))
+		recent: [...view.journeys.recent, ...view.journeys.links.values(), ...others]
+			.filter((one) => (counts(one) || isSentInside(one, view)) && !isPoll(one))
 			.sort((a, b) => b.seq - a.seq)
 			.slice(0, RECENT_SHOWN),
 		visits: [...view.visitors.values()]
@@ -66,6 +70,17 @@ function isRegistryProbe({ status, client, at, hasCause }: RequestView, { comman
 	if (status < 400 || !hasCause || !machines.has(client)) return false;
 	return !commands.some(
 		(one) => one.machine === client && !one.hasWritten && one.at <= at && (one.code === undefined || at <= one.endedAt)
+	);
+}
+
+/** Returns true if a command of this step has run a client in a container, and named the request's host. */
+function isSentInside(journey: JourneyView, { commands, step }: ClusterView): boolean {
+	const sentAt = journey.t - journey.ms;
+	return (
+		journey.seq > step.seq &&
+		commands.some(
+			(one) => one.at <= sentAt && (one.code === undefined || sentAt <= one.endedAt) && runsClientFor(one, journey)
+		)
 	);
 }
 

@@ -2,14 +2,14 @@ import type { Hop } from '../../trace-events.ts';
 import { noJourneys, type JourneysView, type JourneyView } from '../reducers/journeys.ts';
 
 /** Reduces requests to what an outside client can observe: the machine that it contacted, and the response. */
-export function incidentJourneys({ ways, recent }: JourneysView): JourneysView {
+export function incidentJourneys({ ways, recent, firewallSeq }: JourneysView): JourneysView {
 	const seen = new Map<string, JourneyView>();
 	for (const journey of [...ways.values()].flatMap(fromOutside)) {
 		const count = journey.count + (seen.get(journey.way)?.count ?? 0);
 		seen.delete(journey.way);
 		seen.set(journey.way, { ...journey, count });
 	}
-	return { ...noJourneys(), ways: seen, recent: recent.flatMap(fromOutside) };
+	return { ...noJourneys(), firewallSeq, ways: seen, recent: recent.flatMap(fromOutside) };
 }
 
 function fromOutside(journey: JourneyView): JourneyView[] {

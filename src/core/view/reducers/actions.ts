@@ -1,11 +1,22 @@
 import { isRoutine } from '../../trace-events.ts';
 import type { ClusterView, CommandView, SeenEvent } from '../cluster.ts';
+import { runsClientFor } from './command-effects.ts';
 import type { Subject } from '../subject.ts';
 
 /** An event that is the direct result of something that the user did. */
 export type Deed = Extract<
 	SeenEvent,
-	{ type: 'fault' | 'service.change' | 'node.spec' | 'object.change' | 'container' | 'journey' | 'visitors' }
+	{
+		type:
+			| 'fault'
+			| 'service.change'
+			| 'node.spec'
+			| 'object.change'
+			| 'container'
+			| 'journey'
+			| 'visitors'
+			| 'net.firewall';
+	}
 >;
 
 /** A command, a fault or a page in the browser that has changed something, or has sent a request. */
@@ -75,9 +86,12 @@ function originOf(event: SeenEvent, { commands, action }: ClusterView): { seq: n
 		}
 		case 'journey':
 			if (event.by === 'browser') return isRoutine(event) ? undefined : event;
+			if (event.by === 'program') return running((one) => runsClientFor(one, event));
 			return event.by === 'command' ? running((one) => (one.hasActed ?? one.hasEntered) === true) : undefined;
 		case 'visitors':
 			return running(({ hasActed }) => hasActed === true);
+		case 'net.firewall':
+			return running(({ seq }) => event.cause >= seq);
 		default:
 			return undefined;
 	}
@@ -106,6 +120,8 @@ function subjectOfDeed(deed: Deed, view: ClusterView): Partial<Subject> {
 		}
 		case 'visitors':
 			return /^\d+$/.test(deed.site) ? { ports: [Number(deed.site)] } : {};
+		case 'net.firewall':
+			return { machines: [deed.where] };
 		case 'object.change':
 			return {};
 	}

@@ -1,3 +1,4 @@
+import type { JourneyReport } from '../../trace-events.ts';
 import type { CommandView, SeenEvent } from '../cluster.ts';
 
 /** What the trace reported while a command was running, however the command was spelled. */
@@ -11,6 +12,13 @@ export interface CommandEffects {
 }
 
 const ENTERING_PATH = /\/(exec|containers)\/[^/]+\/(start|attach)\b/;
+
+/** Returns true if a command runs a program in a container, and names the host that a container has connected to. */
+export const runsClientFor = ({ hasEntered, line }: CommandView, { from, host }: JourneyReport): boolean =>
+	hasEntered === true &&
+	from.kind === 'container' &&
+	!/^(localhost|127\.)/.test(host) &&
+	line.split(/[^\w.-]+/).includes(host);
 
 /** Records an event as an effect of the commands that are running. */
 export function reduceEffects(commands: readonly CommandView[], event: SeenEvent): void {

@@ -23,6 +23,8 @@ export interface JourneysView {
 	links: Map<string, JourneyView>;
 	/** The recent commands whose first request to a URL has failed. */
 	attempts: Attempts[];
+	/** Sequence number of the last change to a firewall in this step. */
+	firewallSeq: number;
 }
 
 /** One command's requests to one URL, which began with a failure. */
@@ -47,14 +49,15 @@ export interface Attempts {
 }
 
 const MAX_PATHS = 600;
-const MAX_RECENT = 20;
+export const MAX_RECENT = 20;
 const MAX_LINKS = 100;
 
 export const noJourneys = (): JourneysView => ({
 	ways: new Map(),
 	recent: [],
 	links: new Map(),
-	attempts: []
+	attempts: [],
+	firewallSeq: 0
 });
 
 export function reduceJourneys(

@@ -11,6 +11,8 @@ export interface VisitorsView {
 	tally: VisitTally;
 	/** True if failure reasons are hidden because the learner is still solving an incident. */
 	isVeiled?: true;
+	/** True while a request has been waiting for its answer for more than a second. */
+	isHanging?: boolean;
 	lastFailure?: { t: number; seq: number; status: number; failure: VisitFailure };
 	/**
 	 * The last failure as recorded in the trace, which lesson goals and scripts use. The page may show a more detailed

@@ -31,6 +31,10 @@ export interface VisitorsStrip {
 	/** Duration of the current outage or, if there's none, of the current period without failures. */
 	forMs: number;
 	isVeiled?: true;
+	/** True while a request is neither answered nor has timed out. */
+	isHanging?: true;
+	/** True if the failures in the chart are all pages that loaded, but had the wrong content. */
+	hasWrongPages?: true;
 	lastFailure: VisitorsView['lastFailure'];
 	/** Request counts per interval. `place` is the zero-based position on the time axis, which all sites share. */
 	ticks: (Tick & { place: number; isBeforeStep: boolean })[];
@@ -81,6 +85,7 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 			Object.assign(range, end, { served: range.served + served, failed: range.failed + failed });
 		else ranges.push({ ...end, first: place, from: n * tickMs, served, failed, failure });
 	}
+	const reasons = ticks.flatMap(({ failure, isBeforeStep }) => (failure && !isBeforeStep ? failure.failure.why : []));
 	return {
 		site,
 		state: visitorsState(visitors),
@@ -88,6 +93,8 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 		forMs: toldAt - Math.max(tally.since, earlyUntil),
 		lastFailure,
 		...(visitors.isVeiled && { isVeiled: true }),
+		...(visitors.isHanging && visitors.everyMs > 0 && { isHanging: true }),
+		...(reasons.length > 0 && reasons.every((why) => why === 'content') && { hasWrongPages: true }),
 		ticks,
 		stretches: ranges
 	};

@@ -1,6 +1,6 @@
 import { CookieJar } from '../../programs/http/cookies.ts';
 import { parseUrl, type Url } from '../../programs/http/url.ts';
-import { Journey } from '../../sim/net/journey.ts';
+import { Journey, WAITING_MS } from '../../sim/net/journey.ts';
 import type { Net } from '../../sim/net/net.ts';
 import { andThen } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
@@ -21,6 +21,8 @@ interface RunningStream extends VisitorStream {
 	/** Returns the URL to request from the machine with the given address. */
 	readonly urlAt: (address: string) => Url;
 	turn: number;
+	/** The number of requests that have been waiting for longer than `WAITING_MS`. */
+	hanging: number;
 	readonly count: VisitCounter;
 	/** IDs of the services that handled the last successful request. */
 	services: string[];
@@ -68,6 +70,7 @@ export class Visitors {
 			begun: sim.trace.emit({ type: 'visitors', site, everyMs }),
 			urlAt: memoized((address: string) => parseUrl(stream.url.text.replace(`//${ANY_MACHINE}`, `//${address}`))!),
 			turn: 0,
+			hanging: 0,
 			count: new VisitCounter(sim.now),
 			services: []
 		};
@@ -82,14 +85,24 @@ export class Visitors {
 		const { scope, timeoutMs } = stream;
 		const turn = stream.turn++;
 		const { host, port } = stream.url;
-		const via =
-			(net.resolve(host).length === 1 ? net.find(host) : undefined) ??
-			client.pickEntryNode(port, turn, net.find(host) && host);
+		const addresses = net.resolve(host).length;
+		const only = addresses === 1 ? net.find(host) : undefined;
+		const via = only ?? client.pickEntryNode(port, turn, net.find(host) && host);
 		const url = stream.urlAt(via.address);
 		const journey = new Journey(net.sim, 'visitor', url.text);
+		if (!only) journey.entry = addresses > 1 ? 'addresses' : 'balancer';
+		let isHanging = false;
+		const setHanging = (value: boolean): void => {
+			isHanging = value;
+			stream.hanging += value ? 1 : -1;
+			if (stream.hanging === Number(value)) trace.emit({ type: 'life', what: 'hanging', site: stream.site, isHanging });
+		};
+		const waiting = scope.after(WAITING_MS, () => setHanging(true));
 		const end = (page: PageResult): void => {
 			timeout.cancel();
+			waiting.cancel();
 			this.count(stream, page, journey, via.machine);
+			if (isHanging) setHanging(false);
 		};
 		const options = {
 			cookies: new CookieJar(net.sim),

@@ -1,6 +1,7 @@
 import type { Hop, HopFailure } from '../../../core/trace-events.ts';
 import type { InterfaceAccess, FirewallGate } from '../../../core/view/ingress/access.ts';
 import type { IngressRequest, PublishedPort } from '../../../core/view/ingress/ingress.ts';
+import type { Burst } from '../../../core/view/ingress/standing-requests.ts';
 import { count } from './phrases.ts';
 
 /** Formats a hop's destination, such as 'web.1 on wrk2'. */
@@ -33,9 +34,17 @@ const access = {
 	open: (ports: readonly string[], isUfwOnly: boolean): string =>
 		`${isUfwOnly ? 'ufw allows' : 'open'}: ${ports.join(' ') || 'none'}`,
 	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
+	blocks: (ports: readonly string[]): string => `firewall blocks ${ports.join(' ')}`,
+	changed: (machine: string): string => `The firewall on ${machine} was changed`,
+	on: 'firewall on',
+	none: 'no firewall',
 	swarmOpen: 'swarm ports open',
-	rules: ({ open, closed, isUfwOnly }: InterfaceAccess): string =>
-		open.length + closed.length > 0 ? `${access.open(open, isUfwOnly)}; ${access.closed(closed)}` : 'no firewall',
+	rules: ({ open, closed, isUfwOnly, isOn }: InterfaceAccess): string =>
+		open.length + closed.length > 0
+			? `${access.open(open, isUfwOnly)}; ${access.closed(closed)}`
+			: isOn
+				? access.on
+				: access.none,
 	verdict: (action: FirewallGate['action'], port: number | string): string =>
 		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
 	bypasses: (chain: string): string => `this port skips ${chain}`,
@@ -60,7 +69,40 @@ export const ingress = {
 		text: 'The routing mesh only works in a swarm. Run docker swarm init to create one.'
 	},
 	nothingPublished: 'No service has published a port yet.',
-	heads: { request: 'Request to', port: 'Port' },
+	heads: { request: 'Request to', requests: 'Requests to', visitors: 'Visitors to', port: 'Port' },
+	addresses: (n: number): string => `${n} addresses`,
+	port: (port: number): string => `Port ${port}`,
+	leadsTo: ({ service, target, mode }: PublishedPort): string => `→ ${service}:${target}, ${ingress.rules[mode]}`,
+	unpublished: 'No service publishes it.',
+	otherPorts: 'Other ports',
+	pending: (names: readonly string[]): string =>
+		names.length === 1 ? `${names[0]} is pending` : `${names.length} tasks are pending`,
+	overlay: (name: string): string => `overlay ${name}`,
+	nextConnection: 'next connection',
+	served: (n: number): string => count(n, 'answer'),
+	endedAgo: (age: string): string => `That was ${age}.`,
+	lost: 'packet lost',
+	exposed: 'Open to strangers',
+	entries: {
+		balancer: "A load balancer skips the nodes that don't accept connections.",
+		addresses: "Visitors skip addresses that don't answer."
+	},
+	burst: {
+		total: ({ results: { length }, connections, isTail }: Burst): string =>
+			`${isTail ? 'Last ' : ''}${length} requests on ${count(connections, 'connection')}`,
+		answers: (one: Burst['answers'][number]): string => `${one.count} answered by ${one.by}`,
+		spread: ({ answers, results }: Burst): string =>
+			answers.length > 0
+				? `${results.filter((one) => one === 'answered').length} answered by ${answers.length} tasks`
+				: '',
+		failures: (one: Burst['failures'][number]): string =>
+			`${one.count} ${['unreachable', 'no answer'].includes(one.failure) ? 'got no answer' : `failed: ${REASONS[one.failure]}`}`,
+		ports: ({ reached, missed }: NonNullable<Burst['ports']>): string[] => [
+			...(reached.length > 0 ? [`Reached: ${reached.join(' ')}`] : []),
+			...(missed.length > 0 ? [`Not reached: ${missed.join(' ')}`] : [])
+		],
+		brief: (failed: number, all: number): string => `${failed} of ${all} failed`
+	},
 	container: (image: string): string => `${image} container`,
 	rules: { ingress: 'routing mesh', host: 'host mode', container: 'docker run -p', '': '' },
 	onPort: (port: number): string => `port ${port}`,
@@ -70,12 +112,11 @@ export const ingress = {
 	answeredBy: (hop: Hop): string => `Answered by ${receiver(hop)}`,
 	sentBy: (request: IngressRequest): string => `Sent by ${ingress.client(request)} on ${request.from.machine}`,
 	failed: (reason: string): string => `Failed: ${reason}`,
-	soFar: (requests: number, failures: number): string =>
-		`${count(requests, 'request')} so far${failures > 0 ? `, ${failures} failed` : ''}`,
 	reasons: REASONS,
 	under: 'waiting',
 	hasChanged: 'The swarm has changed since this request.',
-	client({ by, from, program }: IngressRequest): string {
+	client({ by, from, program, entry }: IngressRequest): string {
+		if (entry === 'balancer') return 'balancer';
 		if (by === 'visitor' || by === 'browser') return by;
 		return from.kind === 'container' ? from.name : program || 'client';
 	},
@@ -84,6 +125,9 @@ export const ingress = {
 		`${ingress.client(request)}${request.status > 0 ? ` ← ${request.status}` : ''}`,
 	total: (requests: number, failures: number): string =>
 		`There ${requests === 1 ? 'has' : 'have'} been ${count(requests, 'request')}${failures > 0 ? `, and ${failures} failed` : ''}.`,
+	publishes: ({ service, port, mode }: PublishedPort): string =>
+		`${service} publishes port ${port} ${mode === 'host' ? 'in host mode' : 'in the routing mesh'}.`,
+	notPublished: (port: number): string => `No service publishes port ${port}.`,
 	published({ service, port, target, mode }: PublishedPort, open: number, nodes: number): string {
 		const all = nodes === 1 ? 'the only node' : nodes === 2 ? 'both nodes' : `all ${nodes} nodes`;
 		const where = open < nodes ? `${open} of ${count(nodes, 'node')}` : all;
@@ -100,8 +144,8 @@ export const ingress = {
 		const way = to!.machine === from.machine ? '' : ` and sent the request to ${to!.machine} over the ingress network`;
 		return `The virtual server on ${from.name} picked ${to!.name}${turn}${way}.`;
 	},
-	answerOf({ path, failure, isWaiting }: IngressRequest): string {
-		if (failure) return REASONS[failure];
+	answerOf({ path, failure, isWaiting, isVeiled }: IngressRequest): string {
+		if (failure) return isVeiled ? ingress.lost : REASONS[failure];
 		return isWaiting ? ingress.under : receiver(path.findLast(({ status }) => status > 0) ?? path.at(-1)!);
 	},
 	rule({ path, hadReplica }: IngressRequest): string {
@@ -120,7 +164,9 @@ export const ingress = {
 			open: 'published',
 			host: 'open, on this node only',
 			'host-elsewhere': 'open on other nodes only',
-			none: 'closed'
+			none: 'closed',
+			unknown: 'not tried yet',
+			unpublished: 'not published'
 		}
 	}
 };

@@ -78,6 +78,7 @@ export const lesson = {
 			holds: ' (yes)',
 			unknown: ' (not checked yet)',
 			gap: ' (not at the moment)',
+			partly: ' (not every request)',
 			broken: ' (no)'
 		},
 		stepDone: 'Step complete.',

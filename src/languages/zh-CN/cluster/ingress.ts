@@ -9,9 +9,17 @@ const access: ClusterTexts['ingress']['access'] = {
 	networks: { public: '公网', private: '内网', local: '局域网' },
 	open: (ports, isUfwOnly) => `${isUfwOnly ? 'ufw ' : ''}放行：${ports.join(' ') || '无'}`,
 	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
+	blocks: (ports) => `防火墙拦截 ${ports.join(' ')}`,
+	changed: (machine) => `${machine} 的防火墙规则已修改`,
+	on: '防火墙已开启',
+	none: '没有防火墙',
 	swarmOpen: '集群端口已放行',
-	rules: ({ open, closed, isUfwOnly }) =>
-		open.length + closed.length > 0 ? `${access.open(open, isUfwOnly)}；${access.closed(closed)}` : '没有防火墙',
+	rules: ({ open, closed, isUfwOnly, isOn }) =>
+		open.length + closed.length > 0
+			? `${access.open(open, isUfwOnly)}；${access.closed(closed)}`
+			: isOn
+				? access.on
+				: access.none,
 	verdict: (action, port) => `${{ pass: '放行', drop: '丢弃', reject: '拒绝' }[action]} ${port}`,
 	bypasses: (chain) => `此端口绕过 ${chain}`,
 	gate: ({ chain, action, port, bypasses }) =>
@@ -24,12 +32,46 @@ const access: ClusterTexts['ingress']['access'] = {
 export const ingress: ClusterTexts['ingress'] = {
 	access,
 	name: '路由网格图',
-	pressPort: '点端口即可发送请求。',
+	pressPort: '点击端口可以发送请求。',
 	noTask: '没有任务',
 	noService: { title: '还没有发布端口', text: '用 --publish 创建一个服务，就能在这里看到请求怎样到达它的任务。' },
 	noSwarm: { title: '还没有集群', text: '有了集群才有路由网格。执行 docker swarm init 可以创建一个集群。' },
 	nothingPublished: '还没有服务发布端口。',
-	heads: { request: '请求地址', port: '端口' },
+	heads: { request: '请求发往', requests: '请求发往', visitors: '访客访问', port: '端口' },
+	addresses: (n) => `${n} 个地址`,
+	port: (port) => `${port} 端口`,
+	leadsTo: ({ service, target, mode }) => `→ ${service}:${target}，${ingress.rules[mode]}`,
+	unpublished: '没有服务发布这个端口。',
+	otherPorts: '其他端口',
+	pending: (names) => (names.length === 1 ? `${names[0]} 等待调度` : `${names.length} 个任务等待调度`),
+	overlay: (name) => `覆盖网络 ${name}`,
+	nextConnection: '下一个连接',
+	served: (n) => `响应 ${n} 次`,
+	endedAgo: (age) => `这是 ${age}的事。`,
+	lost: '数据包丢失',
+	exposed: '陌生人也能连上',
+	entries: {
+		balancer: '负载均衡器会跳过连不上的节点。',
+		addresses: '访客会跳过连不上的地址。'
+	},
+	burst: {
+		total: ({ results: { length }, connections, isTail }) =>
+			`${isTail ? '最近 ' : ''}${length} 个请求，${connections === 1 ? '共用' : '用了'} ${connections} 个连接`,
+		answers: ({ by, count }) => `${by} 响应了 ${count} 个`,
+		spread: ({ answers, results }) =>
+			answers.length > 0
+				? `${answers.length} 个任务共响应了 ${results.filter((one) => one === 'answered').length} 个`
+				: '',
+		failures: ({ failure, count }) =>
+			['unreachable', 'no answer'].includes(failure)
+				? `${count} 个没有响应`
+				: `${count} 个失败：${ingress.reasons[failure]}`,
+		ports: ({ reached, missed }) => [
+			...(reached.length > 0 ? [`能连上：${reached.join(' ')}`] : []),
+			...(missed.length > 0 ? [`连不上：${missed.join(' ')}`] : [])
+		],
+		brief: (failed, all) => `${all} 个中失败 ${failed} 个`
+	},
 	container: (image) => `${image} 容器`,
 	rules: { ingress: '路由网格', host: 'host 模式', container: 'docker run -p', '': '' },
 	onPort: (port) => `${port} 端口`,
@@ -39,7 +81,6 @@ export const ingress: ClusterTexts['ingress'] = {
 	answeredBy: (hop) => `响应来自 ${receiver(hop)}`,
 	sentBy: (request) => `请求来自 ${request.from.machine}`,
 	failed: (reason) => `失败：${reason}`,
-	soFar: (requests, failures) => `累计 ${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}`,
 	reasons: {
 		closed: '端口未开放',
 		'no task': '没有运行中的任务',
@@ -59,14 +100,18 @@ export const ingress: ClusterTexts['ingress'] = {
 		content: '页面内容不对',
 		'no answer': '没有响应'
 	},
-	under: '等待中',
+	under: '等待响应',
 	hasChanged: '这个请求之后，集群已经有了变化。',
-	client({ by, from, program }) {
+	client({ by, from, program, entry }) {
+		if (entry === 'balancer') return '负载均衡器';
 		if (by === 'visitor' || by === 'browser') return by === 'visitor' ? '访客' : '浏览器';
 		return from.kind === 'container' ? from.name : program || '客户端';
 	},
 	reply: (request) => `${ingress.client(request)}${request.status > 0 ? ` ← ${request.status}` : ''}`,
 	total: (requests, failures) => `共有 ${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}。`,
+	publishes: ({ service, port, mode }) =>
+		`${service} ${mode === 'host' ? '以 host 模式' : '通过路由网格'}发布了 ${port} 端口。`,
+	notPublished: (port) => `没有服务发布 ${port} 端口。`,
 	published({ service, port, target, mode }, open, nodes) {
 		const where =
 			open < nodes ? ` ${nodes} 个节点中的 ${open} 个` : nodes === 1 ? '唯一的节点' : `全部 ${nodes} 个节点`;
@@ -83,8 +128,8 @@ export const ingress: ClusterTexts['ingress'] = {
 		const way = to!.machine === from.machine ? '' : `，并通过 ingress 网络把请求发往 ${to!.machine}`;
 		return `${from.name} 的虚拟服务器选中了 ${to!.name}${turn}${way}。`;
 	},
-	answerOf({ path, failure, isWaiting }) {
-		if (failure) return ingress.reasons[failure];
+	answerOf({ path, failure, isWaiting, isVeiled }) {
+		if (failure) return isVeiled ? ingress.lost : ingress.reasons[failure];
 		if (isWaiting) return ingress.under;
 		const hop = path.findLast(({ status }) => status > 0) ?? path.at(-1)!;
 		return hop.to?.kind === 'container' ? `${hop.to.name}（${hop.to.machine}）` : receiver(hop);
@@ -98,9 +143,16 @@ export const ingress: ClusterTexts['ingress'] = {
 		caption: '请求',
 		head: ['请求', '发往', '响应的任务', '路径', '端口', '时间'],
 		ports: '发布的端口',
-		portHead: ['节点', '端口', '任务', '下一个轮到'],
+		portHead: ['节点', '端口', '任务', '下一个连接交给'],
 		answers: '各任务响应的请求数',
 		answerHead: ['任务', '节点', '响应次数'],
-		portState: { open: '已发布', host: '开放，仅本节点', 'host-elsewhere': '只在其他节点开放', none: '关闭' }
+		portState: {
+			open: '已发布',
+			host: '开放，仅本节点',
+			'host-elsewhere': '只在其他节点开放',
+			none: '未开放',
+			unknown: '还没试过',
+			unpublished: '未发布'
+		}
 	}
 };

@@ -68,7 +68,14 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 			runLeft: (count) => (count === 1 ? '帮我执行' : '帮我执行剩下的命令'),
 			running: (program, machine) => `${machine} 上的 \`${program}\` 还在运行。`
 		},
-		always: { title: '全程要保证：', holds: '（是）', unknown: '（尚未检查）', gap: '（暂时不是）', broken: '（否）' },
+		always: {
+			title: '全程要保证：',
+			holds: '（是）',
+			unknown: '（尚未检查）',
+			gap: '（暂时不是）',
+			partly: '（部分请求没有响应）',
+			broken: '（否）'
+		},
 		stepDone: '这一步完成了。',
 		lessonDone: '这节课学完了。机器还在运行，你可以继续动手试试。'
 	},

@@ -74,12 +74,11 @@ test('earlier requests keep their paths, also between tasks that are side by sid
 	expect(traffic.map(({ hasFailed }) => hasFailed)).toEqual([false, false]);
 });
 
-test('requests to other addresses are counts on their ports, not paths', () => {
+test('earlier requests to the same port keep their paths, whichever node they were sent to', () => {
 	const story = Swarm.swarm(1, 2).do('docker service create -d --name web -p 8080:80 --replicas 3 nginx');
 	story.do('curl wrk1:8080', 1).do('curl wrk1:8080', 1).do('curl wrk2:8080', 1);
-	const { traffic, stops } = layoutOf(ingressView(story.world.view, () => 'worker'));
-	expect(traffic).toEqual([]);
-	expect(stops.filter(({ kind }) => kind === 'port').map(wordsOf)).toEqual(['8080', '8080 ×2', '8080 ×1']);
+	// One link leads to wrk1's port, and two from there to its tasks.
+	expect(layoutOf(ingressView(story.world.view, () => 'worker')).traffic).toHaveLength(3);
 });
 
 test("a request that a firewall between the nodes drops ends at the machine's edge", () => {
@@ -102,15 +101,19 @@ test('no path crosses a split', () => {
 	expect(drawn().hops.map(({ endsAt }) => endsAt)).toEqual(['stop', 'split']);
 });
 
-test('a request that failed earlier keeps its cross', () => {
+test('a failed request keeps its cross until its cause is repaired', () => {
 	const story = Swarm.swarm(1, 1).do(
 		'docker service create -d --name web -p 8080:80 --constraint node.role==worker nginx'
 	);
-	story.do('fault block wrk1 4789', 1).do('curl -m 1 localhost:8080', 3).do('fault heal', 1).do('curl wrk1:8080', 3);
-	const view = ingressView(story.world.view, () => 'worker');
-	expect(view.flight!.failure).toBeUndefined();
-	const { traffic } = layoutOf(view);
-	expect(traffic.filter(({ hasFailed }) => hasFailed)).toHaveLength(1);
+	story.do('fault block wrk1 4789', 1).do('curl -m 1 localhost:8080', 3).do('curl wrk1:8080', 3);
+	const crosses = (): unknown[] => {
+		const view = ingressView(story.world.view, () => 'worker');
+		expect(view.flight!.failure).toBeUndefined();
+		return layoutOf(view).traffic.filter(({ hasFailed }) => hasFailed);
+	};
+	expect(crosses()).toHaveLength(1);
+	story.do('fault heal', 1).do('curl wrk1:8080', 3);
+	expect(crosses()).toEqual([]);
 });
 
 test('a path disappears with its task', () => {

@@ -21,31 +21,37 @@
 		language,
 		machines,
 		still,
+		subject,
 		isAsked = false,
+		hidesDiagnosis = false,
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
 	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked }));
 	/**
-	 * The request or port selected from the list. It's shown until the learner sends another request or starts another
-	 * lesson step.
+	 * The request or port selected from the list. It's shown until the learner's next action or lesson step.
 	 */
 	let chosen = $state.raw<{ key: string; when: string } | undefined>();
-	const when = (): string => `${source.cluster.step.number} ${source.cluster.requestCount}`;
+	const when = (): string =>
+		`${source.cluster.step.number} ${source.cluster.requestCount} ${source.cluster.action?.seq}`;
 	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
 	let view = $derived.by(() => {
 		void second;
-		return ingressView(source.cluster, shapesOf(machines), chosen?.when === when() ? chosen.key : undefined);
+		const wanted = chosen?.when === when() ? chosen.key : undefined;
+		return ingressView(source.cluster, shapesOf(machines), wanted, { subject, isAsked, hidesDiagnosis });
 	});
 	let moment = $derived.by(() => {
 		const last = still?.moments.at(-1)!.statement;
 		if (still?.moments[still.index]!.diagram !== 'ingress' || last?.is !== 'event') return undefined;
 		const key = requestKey(last.event.seq);
-		return { ...still, frames: still.frames.map((frame) => ingressView(frame, shapesOf(machines), key)) };
+		return {
+			...still,
+			frames: still.frames.map((frame) => ingressView(frame, shapesOf(machines), key, { hidesDiagnosis }))
+		};
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressText(view, language, { isAsked })}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressText(view, language, { now })}>
 	{#snippet drawn(size)}
 		<IngressDiagram
 			{view}
@@ -54,7 +60,6 @@
 			{playing}
 			{size}
 			{language}
-			{isAsked}
 			still={size === 'peek' ? undefined : moment}
 			onfocus={onpick}
 			{onmenu}

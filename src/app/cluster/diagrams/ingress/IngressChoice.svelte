@@ -16,8 +16,8 @@
 
 	let { view, language, panel, zoom, onshow }: Props = $props();
 	let { ingress: t, clock } = $derived(CLUSTER_TEXTS[language]);
-	let { flight, ports, stages, last } = $derived(view);
-	let shownPort = $derived(ports.find(({ port, service }) => port === stages[0]?.port && service === stages[1]?.name));
+	let { flight, ports, last } = $derived(view);
+	let shownPort = $derived(ports.find(({ port }) => port === view.port));
 </script>
 
 <div
@@ -28,7 +28,7 @@
 >
 	<select
 		aria-label={t.choose}
-		value={flight?.key ?? shownPort?.key}
+		value={flight?.key ?? shownPort?.key ?? ''}
 		onchange={({ currentTarget }) => onshow(currentTarget.value)}
 	>
 		{#if last.length > 0}
@@ -42,6 +42,7 @@
 				{/each}
 			</optgroup>
 		{/if}
+		{#if !flight && !shownPort && view.port}<option value="" disabled>{t.port(view.port)}</option>{/if}
 		<optgroup label={t.table.ports}>
 			{#each ports as { key, port, service, target }, i (i)}<option value={key}>{port} → {service}:{target}</option
 				>{/each}

@@ -7,6 +7,8 @@
 	import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
+	import { ageOf } from '../../../../languages/narration/age.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
 	import { isStrip, type DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import Labels from '../glyphs/Labels.svelte';
@@ -30,8 +32,6 @@
 	interface Props extends DrawingProps<IngressViewModel> {
 		/** Called when the user selects another request or port. If undefined, the drop-down is hidden. */
 		onshow?: (key: string) => void;
-		/** True while a prediction is open, whose answer the diagram mustn't show. */
-		isAsked?: boolean;
 	}
 
 	/** The height of the drop-down with its margin, in px. It's higher for a finger. */
@@ -39,7 +39,7 @@
 	/** The dial's height, and the least height of a diagram that has one, in px. */
 	const DIAL = { height: 42, from: 150 };
 
-	let { view, speed, playing, size, language, still, isAsked = false, onfocus, onmenu, onshow }: Props = $props();
+	let { view, now, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
 	const uid = $props.id();
 	// svelte-ignore state_referenced_locally
 	const space = new RowSpace(size, () => (still?.frames ?? [view]).map(({ replicas }) => replicas));
@@ -52,10 +52,9 @@
 	const { play } = space;
 	let dialled = $derived.by(() => {
 		if (!play?.offers('visitors') || space.available.height < DIAL.from) return undefined;
-		return (
-			view.ports.find(({ port }) => view.stages.some((stage) => stage.kind === 'port' && stage.port === port)) ??
-			view.ports[0]
-		)?.port;
+		return view.ports.length > 0
+			? (view.ports.find(({ port }) => port === view.port) ?? view.ports[0]!).port
+			: undefined;
 	});
 	/** The drop-down always has its room below the dial, so that the dial doesn't move at the first request. */
 	let below = $derived(
@@ -64,8 +63,12 @@
 			: 0
 	);
 	let reserved = $derived(below + (dialled ? DIAL.height : 0));
+	let endedAt = $derived(
+		view.burst?.t ?? (view.flight?.by === 'visitor' || view.flight?.isWaiting ? undefined : view.flight?.t)
+	);
+	let age = $derived(endedAt === undefined || still ? undefined : ageOf(now - endedAt, language));
 	let layout = $derived(
-		ingressLayout(view, { ...space.box, texts, still, reserved, canSend: play?.offers('request') ?? false })
+		ingressLayout(view, { ...space.box, texts, still, age, reserved, canSend: play?.offers('request') ?? false })
 	);
 	let { flight } = $derived(layout.view);
 	let stops = $derived(groupBy(layout.stops, ({ stop }) => rowOf(layout.frame, stop.machine)?.key ?? ''));
@@ -81,7 +84,7 @@
 
 	/** Returns the port whose next turn is shown: the one that's pointed at, or else that of the learner's last request. */
 	function turnOf(control: string): { port: PlacedStop; task: PlacedStop } | undefined {
-		if (isAsked || still) return undefined;
+		if (still) return undefined;
 		const port =
 			ports.find((one) => keyOf(one) === control) ??
 			ports.find(({ stop }) => stop.isChosen && flight?.by === 'command');
@@ -145,9 +148,20 @@
 			<!-- The description and the marks' own labels say the same as these lines and words. -->
 			<g class="drawn" aria-hidden="true">
 				{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
+				{#each layout.walls as { x, y, width, height }, i (i)}
+					<rect class="firewall" {x} {y} {width} {height} rx="5" data-firewall />
+				{/each}
+				{#if layout.overlay}
+					{@const { x, y, width, height } = layout.overlay}
+					<rect class="overlay" {x} {y} {width} {height} rx="8" />
+				{/if}
+				{#each layout.direct as { d, order }, i (i)}<path class="direct" {d} stroke={serviceStyle(order).fill} />{/each}
 				{#each layout.traffic as { d, width, end, hasFailed }, i (i)}
 					<path class="traffic" class:failed={hasFailed} {d} stroke-width={width} />
-					{#if hasFailed}<path class="cross" d="M{end.x - 4} {end.y - 4}l8 8m0-8l-8 8" />{/if}
+					{#if hasFailed}<path class="cross" d="M{end.x - 4} {end.y - 4}l8 8m0-8l-8 8" />{:else}<path
+							class="arrow"
+							d="M{end.x + 2} {end.y}l-7-3.5v7z"
+						/>{/if}
 				{/each}
 				<Labels labels={[...panel.labels, ...panel.outcome, ...layout.labels, ...layout.reason]} />
 				{#if flight}<IngressRequest
@@ -157,7 +171,7 @@
 						moves={moves && (playing || still !== undefined)}
 					/>{/if}
 				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
-				{#if turn}<NextTurn {...turn} text={texts.play.next} />{/if}
+				{#if turn}<NextTurn {...turn} wordings={[texts.ingress.nextConnection, texts.play.next]} />{/if}
 			</g>
 		{/snippet}
 		{#snippet overlay()}
@@ -189,12 +203,32 @@
 	.traffic {
 		fill: none;
 		stroke: var(--req);
-		opacity: 0.5;
+		opacity: 0.75;
+	}
+
+	.arrow {
+		fill: var(--req);
+	}
+
+	.direct {
+		fill: none;
+		stroke-width: 2;
+	}
+
+	.firewall {
+		fill: none;
+		stroke: var(--ink-2);
+		stroke-width: 2.5;
+	}
+
+	.overlay {
+		fill: var(--ink-3);
+		fill-opacity: 0.14;
+		stroke: var(--ink-3);
 	}
 
 	.traffic.failed {
 		stroke: var(--bad);
-		stroke-dasharray: 5 3;
 		opacity: 1;
 	}
 

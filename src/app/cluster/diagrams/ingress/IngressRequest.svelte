@@ -71,9 +71,11 @@
 	class:past={flight.isPast}
 	class:failed={hops.some(({ hasFailed }) => hasFailed)}
 	class:waiting={flight.isWaiting}
+	class:exposed={flight.isExposed}
 	bind:this={root}
 >
 	{#each hops as { d, end, endsAt, hasFailed, hasWall }, i (i)}
+		{#if flight.isKept}<path class="pipe" {d} />{/if}
 		<path class="there" class:stressed={i === stressed} {d} data-hop={i + 1} />
 		<g transform={translate(end)}>
 			{#if hasFailed}
@@ -95,6 +97,18 @@
 
 	.failed {
 		color: var(--bad);
+	}
+
+	.waiting,
+	.exposed {
+		color: var(--ink);
+	}
+
+	.pipe {
+		fill: none;
+		stroke: currentcolor;
+		stroke-width: 10;
+		opacity: 0.25;
 	}
 
 	.past {

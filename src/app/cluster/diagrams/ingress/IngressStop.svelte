@@ -19,7 +19,7 @@
 
 	let { place, flight, texts, patterns }: Props = $props();
 	let { stop, kind, tag, x, y, width, height } = $derived(place);
-	let { task, machine, isAbsent, gate } = $derived(stop);
+	let { task, machine, isAbsent, gate, doubt } = $derived(stop);
 	let labels = $derived(place.labels.map((label) => ({ ...label, x: label.x - x, y: label.y - y })));
 	let isBlocked = $derived(gate !== undefined && gate.action !== 'pass');
 	let isMissed = $derived(flight?.path.some((hop, i) => i < place.stage && isLost(hop)));
@@ -29,7 +29,9 @@
 		if (kind === 'port')
 			return [
 				`${machine}:${stop.name}`,
-				gate && (isBlocked || !isAbsent) ? t.access.gate(gate) : t.table.portState[isAbsent ? 'none' : 'open']
+				gate && (isBlocked || !isAbsent)
+					? t.access.gate(gate)
+					: t.table.portState[doubt === 'asked' ? 'unknown' : (doubt ?? (isAbsent ? 'none' : 'open'))]
 			];
 		return [stop.name, machine, task && texts.replicas.state[task.state], stop.count > 0 && t.answers(stop.count)];
 	});
@@ -38,12 +40,15 @@
 <g
 	class="stop {kind}"
 	class:absent={isAbsent}
+	class:unpublished={doubt === 'unpublished'}
+	class:closed={isAbsent && !doubt}
 	class:blocked={isBlocked}
 	class:dimmed={place.isDimmed}
 	transform={translate(place)}
 	data-mark={task ? `task ${task.id}` : kind === 'client' && stop.isChosen ? 'flight' : undefined}
 	data-task={task?.id}
 	data-port={kind === 'port' && !isAbsent ? stop.name : undefined}
+	data-service={task?.service}
 	data-machine={kind === 'client' ? undefined : machine}
 	data-seq={kind === 'client' ? flight?.seq : task?.seq}
 	role="img"
@@ -121,6 +126,9 @@
 	.port.absent .box {
 		fill: var(--panel);
 		stroke: var(--ink-3);
+	}
+
+	.port.unpublished .box {
 		stroke-dasharray: 3 2.5;
 	}
 
@@ -133,7 +141,7 @@
 		stroke: var(--bad-ink);
 	}
 
-	.port:is(.absent, .blocked) :global(text:first-of-type) {
+	.port:is(.closed, .blocked) :global(text:first-of-type) {
 		text-decoration: line-through;
 	}
 

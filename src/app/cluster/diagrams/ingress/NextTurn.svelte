@@ -5,9 +5,10 @@
 	import { curved } from '../layout/paths.ts';
 	import { STRONG, type PlacedStop } from './columns.ts';
 
-	let { port, task, text }: { port: PlacedStop; task: PlacedStop; text: string } = $props();
+	let { port, task, wordings }: { port: PlacedStop; task: PlacedStop; wordings: string[] } = $props();
 	let from = $derived({ x: port.x + port.width, y: port.y + port.height / 2 });
 	let to = $derived({ x: task.x - 1, y: task.y + task.height / 2 });
+	let text = $derived(wordings.find((one) => widthIn(one, STRONG) + 12 < to.x - from.x) ?? wordings.at(-1)!);
 	let label = $derived(labelAt(text, to.x - 4 - widthIn(text, STRONG), to.y + (to.y < from.y ? -9 : 9), STRONG));
 </script>
 

@@ -16,6 +16,8 @@ interface Form {
 	naming: 'name' | 'short' | 'slot' | 'cell';
 	/** True if boxes have their counts, or a story's tag. */
 	hasCounts: boolean;
+	/** True if a count says what it counts. */
+	hasUnit?: true;
 	/** With 'some', a gate is a bar and a client has no status. With 'none', a client is a dot. */
 	words: 'all' | 'some' | 'none';
 	/** The least gap between two columns, in px. */
@@ -24,6 +26,7 @@ interface Form {
 
 /** From roomiest to densest. */
 const FORMS: readonly Form[] = [
+	{ naming: 'name', hasCounts: true, hasUnit: true, words: 'all', gap: 44 },
 	{ naming: 'name', hasCounts: true, words: 'all', gap: 36 },
 	{ naming: 'short', hasCounts: true, words: 'all', gap: 26 },
 	{ naming: 'short', hasCounts: true, words: 'some', gap: 22 },
@@ -87,11 +90,18 @@ const TAGS_FROM = 400;
 
 const heightIn = (row: Box): number => Math.min(BOX.height, row.height - 2);
 const linesIn = (row: Box): number => Math.floor((row.height - 2 + BOX.gap) / (heightIn(row) + BOX.gap));
-const countOf = ({ count }: Stop): string => (count > 0 ? `×${count}` : '');
+const countOf = (count: number, { hasUnit }: Form, texts: IngressTexts): string =>
+	count === 0 ? '' : hasUnit ? texts.served(count) : `×${count}`;
 const tagWidth = (tag: string): number => widthIn(tag, STRONG) + 8;
 
-function nameOf({ name, task, request }: Stop, kind: IngressStage['kind'], form: Form, texts: IngressTexts): string {
+function nameOf(
+	{ name, task, request, doubt }: Stop,
+	kind: IngressStage['kind'],
+	form: Form,
+	texts: IngressTexts
+): string {
 	if (request) return { all: texts.reply(request), some: texts.client(request), none: '' }[form.words];
+	if (doubt === 'asked' && form.naming !== 'cell') return `${name}?`;
 	if (form.naming === 'name' || (kind === 'port' && form.naming !== 'cell')) return name;
 	if (form.naming === 'short') return task?.shortName ?? name;
 	return form.naming === 'slot' && task?.slot ? `#${task.slot}` : '';
@@ -128,14 +138,12 @@ export function planColumns(
 		const columns = view.stages.map((stage, i): Column => {
 			const across = Math.min(Math.ceil(fullest[i]! / lines), mostAcross);
 			const stops = grouped[i]!.flatMap(([, own]) => own.slice(0, across * lines));
-			// The ports' counts only say something if requests came in through several of them.
-			const counted = stops.filter(({ count }) => count > 0).length;
-			const hasCounts = form.hasCounts && (stage.kind === 'tasks' || counted > 1);
+			const hasCounts = form.hasCounts && stage.kind === 'tasks';
 			// In a roomy form, a task has room for a count from the start, so the first requests move nothing.
-			const least = form.words === 'all' && stage.kind === 'tasks' ? '×00' : '';
+			const least = form.words === 'all' && stage.kind === 'tasks' ? countOf(10, form, texts) : '';
 			const widthOf = (stop: Stop): number => {
 				const name = widthIn(nameOf(stop, stage.kind, form, texts), NAME);
-				const count = Math.max(widthIn(least, NAME), widthIn(countOf(stop), NAME));
+				const count = Math.max(widthIn(least, NOTE), widthIn(countOf(stop.count, form, texts), NOTE));
 				const extra = !hasCounts ? 0 : stop.tag ? tagWidth(stop.tag) : count && count + BOX.inset;
 				return name + extra > 0
 					? name + extra + BOX.inset + (stage.kind === 'port' ? BOX.inset : BOX.afterBar)
@@ -201,18 +209,18 @@ export function placeColumn(
 		for (const [i, stop] of all.slice(0, lines * across).entries()) {
 			const at = { x: x + Math.floor(i / lines) * (box + BOX.gap), y: top + (i % lines) * (height + BOX.gap) };
 			const [y, right] = [at.y + height / 2, at.x + box];
-			const count = hasCounts && !stop.tag ? countOf(stop) : '';
+			const count = hasCounts && !stop.tag ? countOf(stop.count, form, texts) : '';
 			const inset = kind === 'tasks' ? BOX.afterBar : BOX.inset + Number(kind === 'client');
 			const labels = [
 				labelAt(nameOf(stop, kind, form, texts), at.x + inset, y, NAME, 'inherit'),
-				labelAt(count, right - BOX.inset - widthIn(count, NAME), y, mono(11, 500), 'inherit')
+				labelAt(count, right - BOX.inset - widthIn(count, NOTE), y, NOTE, 'inherit')
 			].filter(({ text }) => text !== '');
 			const tag = hasCounts && stop.tag ? tagAt(stop.tag, right - 1, at.y + 1, height - 2) : undefined;
 			placed.stops.push({ stop, stage: index, kind, labels, tag, ...at, width: box, height });
 		}
 		const hidden = all.length - lines * across;
 		// A task that the request can't get to, such as one behind a split, is drawn at the row's end.
-		const hasOther = row.node.tasks.some(({ service }) => service === stage.name);
+		const hasOther = row.node.tasks.some(({ service }) => stage.name.split(', ').includes(service));
 		const isEmpty = all.length === 0 && stage.isService && row.node.mark.nodeId !== '' && !hasOther;
 		const note = isEmpty
 			? labelAt(texts.noTask, x + 2, middle, NOTE, 'quiet')

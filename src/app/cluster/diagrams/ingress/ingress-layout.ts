@@ -3,7 +3,7 @@
 import { sum } from 'd3';
 import type { IngressStage, IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 import type { StillOf } from '../../../../core/view/moments/story.ts';
-import type { Extent } from '../layout/boxes.ts';
+import type { Box, Extent } from '../layout/boxes.ts';
 import { labelAt, sans, widthIn, type Label } from '../layout/labels.ts';
 import { framesFor, rowOf, type Frame, type FrameOptions } from '../rows/frame.ts';
 import { smallTasks, type SmallTasks } from '../rows/small-tasks.ts';
@@ -37,12 +37,20 @@ export interface IngressLayout extends Extent, ReturnType<typeof placeLinks> {
 	small: SmallTasks;
 	/** SVG path of the private network. */
 	wire: string;
+	/** The firewalls, each around its machine's row. */
+	walls: Box[];
+	/** The overlay network that a request between two services crosses. */
+	overlay: Box | undefined;
+	/** The lines from ports in host mode to their tasks, with the services' `order`. */
+	direct: { d: string; order: number }[];
 	/** The machines that a story's moment isn't about. */
 	dimmed: string[];
 }
 
 export interface IngressOptions extends Pick<FrameOptions, 'width' | 'height' | 'fills' | 'aside' | 'texts'> {
 	still?: StillOf<IngressViewModel> | undefined;
+	/** How long ago the learner's last request ended, once it's no longer fresh. */
+	age?: string | undefined;
 	/** The height to keep free at the bottom of the panel, for the dial and the drop-down. */
 	reserved?: number;
 	/** True if the ports can be pressed. The client then always has its column, so that a request doesn't move them. */
@@ -57,7 +65,7 @@ const NO_CLIENT: IngressStage = { kind: 'client', name: '', port: 0, rule: '', i
 const HEADING = sans(11.5, 600);
 
 export function ingressLayout(present: IngressViewModel, options: IngressOptions): IngressLayout {
-	const { still, reserved = 0, canSend = false } = options;
+	const { still, age, reserved = 0, canSend = false } = options;
 	const texts = options.texts.ingress;
 	const shown = still ? storyView(still, options.texts) : present;
 	const view = canSend && shown.stages[0]?.kind === 'port' ? { ...shown, stages: [NO_CLIENT, ...shown.stages] } : shown;
@@ -97,6 +105,7 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const gates = placed.flatMap((one) => one.gates);
 	const panel = placePanel(view, frame, {
 		texts,
+		age,
 		reserved,
 		canSend,
 		namesClient: form.words === 'none',
@@ -109,9 +118,12 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const farX = rowX + rowWidth - Math.max(GAP.edge, small.width && small.width + GAP.text) - notes.far.width;
 	const ys = [...notes.far.lines.keys()].map(({ y, height }) => y + height / 2);
 	const { networks, firewall } = texts.access;
+	const { network } = stages[1] ?? {};
+	const overlay = network === undefined ? undefined : bandBetween(spans[0]!, spans[1]!, frame);
 	const headings: Heading[] = [
 		{ x: left, wordings: notes.far.width > 0 && notes.near.width > 0 ? [networks.public] : [] },
 		...spans.flatMap(({ entrance, x }, i) => [
+			{ x: overlay?.x ?? 0, wordings: network && i === 1 ? [texts.overlay(network), network] : [] },
 			{ x: entrance, wordings: x - entrance > widthIn(firewall, HEADING) ? [firewall] : [] },
 			{ x, wordings: wordingsOf(stages[i]!, texts) }
 		]),
@@ -137,10 +149,32 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 				: [],
 		small,
 		wire: ys.map((y) => `M${farX - 12} ${ys[0]}V${y}h8`).join(''),
+		walls: frame.rows
+			.filter(({ node }) => view.access[node.mark.machine]?.cards.some(({ isOn }) => isOn))
+			.map(({ x, y, width, height }) => ({ x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1 })),
+		overlay,
+		direct: still ? [] : directLines(stages, stops),
 		dimmed: [],
 		...links
 	};
 	return still ? momentLayout(layout, still.moments[still.index]!) : layout;
+}
+
+function bandBetween(left: Span, right: Span, { rows }: Frame): Box {
+	const [first, last] = [rows[0]!, rows.at(-1)!];
+	const [x, y] = [left.right + GAP.edge, first.y + 2];
+	return { x, y, width: Math.max(0, right.entrance - GAP.edge - x), height: last.y + last.height - 2 - y };
+}
+
+function directLines(stages: readonly IngressStage[], stops: readonly PlacedStop[]): IngressLayout['direct'] {
+	return stops.flatMap((port) => {
+		if (port.kind !== 'port' || stages[port.stage]!.rule !== 'host' || port.stop.isAbsent || port.stop.isChosen)
+			return [];
+		const task = stops.find(({ stage, stop }) => stage === port.stage + 1 && stop.machine === port.stop.machine);
+		if (!task?.stop.task) return [];
+		const d = `M${port.x + port.width} ${port.y + port.height / 2}L${task.x} ${task.y + task.height / 2}`;
+		return { d, order: task.stop.task.order };
+	});
 }
 
 /**
@@ -188,11 +222,14 @@ interface Heading {
 	wordings: string[];
 }
 
-function wordingsOf({ kind, name, port, rule, image }: IngressStage, texts: IngressTexts): string[] {
+function wordingsOf({ kind, name, port, rule, image, stops }: IngressStage, texts: IngressTexts): string[] {
 	if (kind === 'client') return [];
 	const [title, note] =
 		kind === 'port'
-			? [texts.heads.port, texts.rules[rule]]
+			? [
+					texts.heads.port,
+					stops.some(({ doubt }) => doubt === 'unpublished') ? texts.table.portState.unpublished : texts.rules[rule]
+				]
 			: [name, image ? texts.container(image) : port > 0 ? texts.onPort(port) : ''];
 	return [`${title} · ${note}`, kind === 'port' ? note : title, title].filter((_, i) => note !== '' || i === 2);
 }

@@ -20,7 +20,7 @@ export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts:
 			tag: stop.isChosen ? tagOf(view.flight?.path[i - 1]?.to?.taskId) : undefined
 		}))
 	}));
-	return { ...view, stages, traffic: [], requests: 1 };
+	return { ...view, stages, traffic: [], burst: undefined, requests: 1 };
 }
 
 /** Returns the part of a story's layout that is known in `moment`, with everything dimmed that it isn't about. */

@@ -47,6 +47,9 @@ const MAX_TRAFFIC = 30;
 /** The straight end of a link, for its arrow. It also keeps a link in the gutter clear of the splits' lines. */
 const RUN_IN = 10;
 
+/** Returns the height that a row's text leaves free, above and below it together, for a link from outside the cluster. */
+export const linkRoomIn = ({ height }: Box): number => (height < 38 ? 0 : 10);
+
 const middleOf = ({ y, height }: Box): number => y + height / 2;
 
 export function placeLinks(
@@ -74,13 +77,16 @@ export function placeLinks(
 		const start = { x: from.x + from.width, y: isBoxedIn ? from.y + from.height + 1 : middleOf(from) + shift };
 
 		if (!source) {
-			// A client outside the cluster reaches the machine's left edge, and its link goes on after the machine's name.
+			// A client outside the cluster reaches the machine's left edge, and its link passes below the name and the notes.
 			const { panel, headings } = frame;
 			const isOutside = lostAt !== undefined && endsAt !== 'gate';
-			const edge = { x: headings.x, y: end.y };
+			const below = target && !isOutside && target.y + target.height - linkRoomIn(target) * 0.4;
+			const edge = { x: headings.x, y: below || end.y };
 			const outer = curved([start, { ...start, x: panel.x + panel.width }, { ...edge, x: edge.x - RUN_IN }, edge])!;
 			if (isOutside || !target) return { d: outer, end: edge, hasFailed, endsAt: 'edge' };
-			return { d: `${outer}M${Math.min(own.right, end.x)} ${end.y}H${end.x}`, end, hasFailed, endsAt };
+			const rise = Math.max(edge.x, Math.min(end.x - RUN_IN - 4, Math.max(own.right, end.x - 4 * RUN_IN)));
+			const inner = curved([{ ...edge, x: rise }, { ...end, x: end.x - RUN_IN / 2 }, end])!;
+			return { d: `${outer}L${inner.slice(1)}`, end, hasFailed, endsAt };
 		}
 
 		const between = frame.splits.filter((one) => (middleOf(one) - start.y) * (middleOf(one) - end.y) < 0);
@@ -111,7 +117,7 @@ export function placeLinks(
 	});
 
 	const byKey = new Map(stops.map((one) => [one.stop.key, one]));
-	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.2, 2.2]);
+	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.4, 2]);
 	const earlier = (traffic.length <= MAX_TRAFFIC ? traffic : []).flatMap(
 		({ count, failures, isLost: lost, ...keys }) => {
 			const [from, to] = [byKey.get(keys.from), byKey.get(keys.to)];
@@ -124,7 +130,7 @@ export function placeLinks(
 				...(count > 0 && !isGated
 					? [{ ...link(from, to, { hasFailed: false, isSilent: false, shift: -shift }), width: widthOf(count) }]
 					: []),
-				...(failures > 0 ? [{ ...link(from, to, failed), width: 1.6 }] : [])
+				...(failures > 0 ? [{ ...link(from, to, failed), width: 2 }] : [])
 			];
 		}
 	);

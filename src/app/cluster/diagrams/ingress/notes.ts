@@ -4,6 +4,7 @@ import type { InterfaceAccess } from '../../../../core/view/ingress/access.ts';
 import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 import { labelAt, linesIn, mono, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
 import type { Frame, FrameRow } from '../rows/frame.ts';
+import { linkRoomIn } from './links.ts';
 import { LINE, NOTE, STRONG, type IngressTexts } from './columns.ts';
 
 export interface Note {
@@ -28,16 +29,22 @@ const MAX_WIDTH = 170;
 const ADDRESS = mono(11, 500);
 
 /** Summarises an interface's firewall: the open ports of a public interface, or the blocked ports of another. */
-export function rulesOf({ network, open, closed, isUfwOnly }: InterfaceAccess, { access }: IngressTexts): Ranked[] {
-	if (open.length + closed.length === 0) return [];
+export function rulesOf(
+	{ network, open, closed, isUfwOnly, isOn }: InterfaceAccess,
+	{ access }: IngressTexts
+): Ranked[] {
+	if (open.length + closed.length === 0) {
+		if (isOn) return [{ text: access.on, font: NOTE, tone: 'ink', rank: 2 }];
+		return network === 'public' ? [{ text: access.none, font: STRONG, tone: 'ink', rank: 1 }] : [];
+	}
 	if (network === 'public') return [{ text: access.open(open, isUfwOnly), font: NOTE, tone: 'ink', rank: 1 }];
 	return closed.length > 0
-		? [{ text: access.closed(closed), font: STRONG, tone: 'bad', rank: 0 }]
+		? [{ text: access[network === 'local' ? 'blocks' : 'closed'](closed), font: STRONG, tone: 'bad', rank: 0 }]
 		: [{ text: access.swarmOpen, font: NOTE, tone: 'ink', rank: 2 }];
 }
 
 /** Returns the ways to show the notes, widest first: at both ends of the rows, only after the names, and not at all. */
-export function notePlans({ access }: IngressViewModel, { rows }: Frame, texts: IngressTexts): NotePlan[] {
+export function notePlans({ access, flight }: IngressViewModel, { rows }: Frame, texts: IngressTexts): NotePlan[] {
 	const address = (text: string): Ranked => ({ text, font: ADDRESS, tone: 'quiet', rank: 4 });
 	const notesOf = ({ node }: FrameRow, networks: readonly string[], isMixed = false): Ranked[] => {
 		const { machine, isFormer, address: own } = node.mark;
@@ -58,7 +65,11 @@ export function notePlans({ access }: IngressViewModel, { rows }: Frame, texts: 
 		];
 	};
 	const column = (notes: (row: FrameRow) => Ranked[]): Notes => {
-		const lines = rows.map((row) => [row, fitting(notes(row), row)] as const).filter(([, own]) => own.length > 0);
+		const lines = rows
+			.map(
+				(row) => [row, fitting(notes(row), row.height - (flight?.from.machine === '' ? linkRoomIn(row) : 0))] as const
+			)
+			.filter(([, own]) => own.length > 0);
 		const width = max(lines, ([, own]) => max(own, ({ text, font }) => widthIn(text, font))) ?? 0;
 		return { width, lines: new Map(lines) };
 	};
@@ -71,7 +82,7 @@ export function notePlans({ access }: IngressViewModel, { rows }: Frame, texts: 
 }
 
 /** Returns the lines of the most important notes that fit into a row, in their original order. */
-function fitting(notes: readonly Ranked[], { height }: FrameRow): Note[] {
+function fitting(notes: readonly Ranked[], height: number): Note[] {
 	const kept = new Map<Ranked, string[]>();
 	for (const note of notes.toSorted((a, b) => a.rank - b.rank)) {
 		const lines = linesIn(note.text, MAX_WIDTH, note.font);

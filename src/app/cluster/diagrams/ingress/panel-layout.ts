@@ -18,6 +18,7 @@ export interface PlacedPanel extends Box {
 
 export interface PanelOptions {
 	texts: IngressTexts;
+	age: string | undefined;
 	/** The height to keep free at the bottom, for the dial and the drop-down. */
 	reserved: number;
 	/** True if pressing a port sends a request. */
@@ -28,22 +29,27 @@ export interface PanelOptions {
 	namesRules: boolean;
 }
 
+const SIGNS = { answered: '✓', failed: '✕', waiting: '…' };
+/** With more tasks than this, the panel only says how many have answered. */
+const MAX_ANSWERS = 3;
 const CLIENT_HEIGHT = 20;
 /** From this width, the panel has larger text and wider margins. */
 const ROOMY_FROM = 150;
 
 /** Returns a short reason for a request's failure, such as 'port closed' or 'srv2: ufw drops 4789'. */
-export function reasonOf({ path, failure }: IngressRequest, texts: IngressTexts): string {
+export function reasonOf({ path, failure, isVeiled }: IngressRequest, texts: IngressTexts): string {
+	if (isVeiled) return texts.lost;
 	const hop = path.at(-1)!;
 	if (!isBlocked(hop)) return failure ? texts.reasons[failure] : '';
 	const { machine, chain, action, protocol, port } = hop.firewall!;
-	return `${machine}: ${chain} ${texts.access.verdict(action, protocol === 'esp' ? 'ESP' : port)}`;
+	return `${machine}: ${chain} ${texts.access.verdict(action, protocol === 'esp' ? 'ESP' : protocol === 'tcp' ? port : `${port}/${protocol}`)}`;
 }
 
 /** Fills the panel from the top, most important first. A paragraph that doesn't fit is left out. */
 export function placePanel(view: IngressViewModel, frame: Frame, options: PanelOptions): PlacedPanel {
 	const { texts, reserved } = options;
-	const { flight, stages, ports, replicas } = view;
+	const { flight, burst, stages, replicas } = view;
+	const ports = view.ports.toSorted((a, b) => Number(b.port === view.port) - Number(a.port === view.port));
 	const box = frame.panel;
 	const [pad, px] = box.width >= ROOMY_FROM ? [10, 12] : [5, 11];
 	const [x, width, line] = [box.x + pad, box.width - 2 * pad, px + 3];
@@ -68,8 +74,19 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 
 	let client: PlacedStop | undefined;
 	let outcome: Label[] = [];
+	if (flight ?? burst) {
+		const addresses = burst?.addresses ?? [flight!.address];
+		const heading =
+			flight?.by === 'visitor' ? texts.heads.visitors : burst ? texts.heads.requests : texts.heads.request;
+		write(
+			[
+				quiet(heading),
+				addresses.length > 2 ? strong(texts.addresses(addresses.length), 'ink') : code(addresses.join(', '))
+			],
+			pad / 4
+		);
+	}
 	if (flight) {
-		write([quiet(texts.heads.request), code(flight.address)], pad / 4);
 		const stop = stages[0]!.stops.find(({ isChosen }) => isChosen)!;
 		if (!rowOf(frame, stop.machine)) {
 			const { request = flight } = stop;
@@ -79,18 +96,51 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 			client = { stop, stage: 0, kind: 'client', labels: [name], ...at };
 			y = at.y + at.height;
 		}
+	}
+	if (burst) {
+		const signs = burst.results.map((one) => SIGNS[one]).join(' ');
+		const answers = burst.answers.length > MAX_ANSWERS ? [] : burst.answers;
+		const lines = [
+			...(answers.length > 0 ? answers.map(texts.burst.answers) : [texts.burst.spread(burst)])
+				.filter(Boolean)
+				.map((text) => strong(text, 'good')),
+			...burst.failures.map((one) => strong(texts.burst.failures(one), 'bad'))
+		];
+		const total = strong(texts.burst.total(burst), 'ink');
+		const isMixed = new Set(burst.results).size > 1;
+		const failed = burst.results.filter((one) => one === 'failed').length;
+		const wordings = [
+			...(burst.ports ? [texts.burst.ports(burst.ports).map((text) => strong(text, 'ink'))] : []),
+			...(isMixed ? [[total, strong(signs, 'ink'), ...lines]] : []),
+			[total, ...lines],
+			[failed > 0 ? strong(texts.burst.brief(failed, burst.results.length), 'bad') : total]
+		];
+		for (const notes of wordings) if (outcome.length === 0) outcome = paragraph(notes, pad / 2);
+	}
+	if (flight) {
 		const result = flight.failure
 			? strong(texts.failed(reasonOf(flight, texts)), 'bad')
 			: flight.isWaiting
 				? quiet(texts.under)
-				: strong(texts.answeredBy(flight.path.findLast(({ status }) => status > 0) ?? flight.path.at(-1)!), 'good');
-		outcome = paragraph([result], pad / 2);
-		if (!client && options.namesClient) write([quiet(texts.sentBy(flight))], pad / 2);
+				: flight.isExposed
+					? strong(texts.exposed, 'ink')
+					: strong(texts.answeredBy(flight.path.findLast(({ status }) => status > 0) ?? flight.path.at(-1)!), 'good');
+		if (outcome.length === 0) outcome = paragraph([result], pad / 2);
+	}
+	if (flight ?? burst) {
+		if (options.age) write([quiet(options.age)], 0);
+		if (flight?.entry) write([quiet(texts.entries[flight.entry])], pad / 2);
+		if (flight && !client && options.namesClient) write([quiet(texts.sentBy(flight))], pad / 2);
 	} else if (stages.length === 0) {
 		const { title, text } = replicas.inSwarm ? texts.noService : texts.noSwarm;
 		write([strong(title, 'ink')], pad / 4);
 		write([quiet(text)], pad / 2);
-	} else if (options.canSend) write([strong(texts.pressPort, 'ink')], pad / 4);
+	} else {
+		write([{ text: texts.port(view.port!), font: sans(px + 1, 600), tone: 'ink' }], pad / 4);
+		const own = ports.filter(({ port }) => port === view.port);
+		write(own.length > 0 ? own.map((one) => strong(texts.leadsTo(one), 'ink')) : [quiet(texts.unpublished)], 2);
+	}
+	if (view.pending.length > 0) write([strong(texts.pending(view.pending), 'ink')], pad / 2);
 
 	const hidden = replicas.nodeRows.length - frame.rows.length;
 	if (hidden > 0) write([quiet(texts.moreMachines(hidden))]);
@@ -99,27 +149,41 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 	if (options.namesGates && gate && !(flight && isBlocked(flight.path[0]!))) write([quiet(texts.access.gate(gate))]);
 	else if (gate?.bypasses) write([strong(texts.access.bypasses(gate.bypasses), 'ink')]);
 
-	const listed = ports.map(({ port, service, target }) => {
-		const short = replicas.services.find(({ name }) => name === service)?.shortName ?? service;
-		const wordings = [`${port} → ${service}:${target}`, `${port} → ${short}:${target}`, `${port} → ${short}`];
-		return code(wordings.find((one) => widthIn(one, mono(px)) <= width) ?? wordings.at(-1)!);
-	});
+	// Machines with the same rules share a paragraph, so that none is left out for lack of room.
+	const rules = Object.entries(options.namesRules ? view.access : {}).map(([machine, { cards }]) => ({
+		machine,
+		notes: cards.flatMap((card) =>
+			rulesOf(card, texts).map((note) => ({
+				...note,
+				text: cards.length > 1 ? `${card.name} ${note.text}` : note.text
+			}))
+		)
+	}));
+	const groups = [...groupBy(rules, ({ notes }) => notes.map(({ text }) => text).join()).values()]
+		.filter(([first]) => first!.notes.length > 0)
+		.map((same) => [code(same.map(({ machine }) => machine).join(' ')), ...same[0]!.notes]);
+	if (write(groups.flat()) === 0) for (const [names, first] of groups) write([names!, first!], 2);
+
+	const isIdle = !flight && !burst;
+	const listed = ports
+		.filter(({ port }) => !isIdle || port !== view.port)
+		.map(({ port, service, target }) => {
+			const short = replicas.services.find(({ name }) => name === service)?.shortName ?? service;
+			const wordings = [`${port} → ${service}:${target}`, `${port} → ${short}:${target}`, `${port} → ${short}`];
+			return code(wordings.find((one) => widthIn(one, mono(px)) <= width) ?? wordings.at(-1)!);
+		});
 	for (let count = listed.length; count > 0; count--) {
 		const more = count < listed.length ? [quiet(`+${listed.length - count}`)] : [];
-		if (write([quiet(texts.table.ports), ...listed.slice(0, count), ...more], labels.length > 0 ? pad : pad / 4) > 0)
+		if (
+			write(
+				[quiet(isIdle ? texts.otherPorts : texts.table.ports), ...listed.slice(0, count), ...more],
+				labels.length > 0 ? pad : pad / 4
+			) > 0
+		)
 			break;
 	}
 
-	const rules = Object.entries(options.namesRules ? view.access : {}).flatMap(([machine, { cards }]) =>
-		cards.flatMap((card) =>
-			rulesOf(card, texts).map((note) => ({ ...note, machine, text: `${card.name} ${note.text}` }))
-		)
-	);
-	rules.sort((a, b) => a.rank - b.rank);
-	for (const same of groupBy(rules, ({ text }) => text).values())
-		write([code(same.map(({ machine }) => machine).join(' ')), same[0]!]);
-	if (view.requests > 1 && view.last.every(({ by }) => by !== 'visitor'))
-		write([quiet(texts.soFar(view.requests, view.failures))]);
+	if (options.canSend && !flight && !burst && ports.length > 0) write([quiet(texts.pressPort)]);
 
 	return { ...box, height: Math.max(box.height, y + pad / 2 + reserved - box.y), labels, outcome, client };
 }

@@ -59,6 +59,7 @@
 				>{strip.site}</code
 			>{/if}
 	</p>
+	<span class="key" title={t.key} aria-hidden="true"><i>✓</i><i>✕</i></span>
 	{#key failures.length > 0}
 		<svg
 			{width}
@@ -116,6 +117,23 @@
 	p {
 		min-width: 0;
 		overflow-wrap: anywhere;
+	}
+
+	.key {
+		display: grid;
+		flex: none;
+		margin-right: -0.4375rem;
+		color: var(--ok-ink);
+		font-size: 11px;
+		line-height: 12px;
+	}
+
+	i {
+		font-style: normal;
+	}
+
+	i + i {
+		color: var(--bad-ink);
 	}
 
 	p:first-child {

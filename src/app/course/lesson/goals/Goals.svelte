@@ -194,6 +194,7 @@
 				<Invariants
 					invariants={guide.step.always}
 					states={shownState?.always}
+					source={{ cluster: session.facts.cluster }}
 					failed={session.facts.pastView ? -1 : guide.broken}
 				/>
 			{/if}

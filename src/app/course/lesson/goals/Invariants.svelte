@@ -2,6 +2,8 @@
 <script lang="ts">
 	import type { Invariant } from '../../../../core/lesson/lesson-types.ts';
 	import type { InvariantState } from '../../../../core/lesson/run/invariant-watch.ts';
+	import type { ClusterView } from '../../../../core/view/cluster.ts';
+	import { isSiteInTrouble } from '../../../../core/view/ingress/standing-requests.ts';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
 
 	interface Props {
@@ -9,17 +11,23 @@
 		states: readonly InvariantState[] | undefined;
 		/** The index of the invariant whose site didn't answer in a test, or -1. */
 		failed: number;
+		/** The cluster as it's shown. */
+		source: { readonly cluster: ClusterView };
 	}
 
-	let { invariants, states, failed }: Props = $props();
+	let { invariants, states, failed, source }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.goals.always);
-	const SIGNS = { holds: '✓', unknown: '·', gap: '…', broken: '✕' } as const;
+	const SIGNS = { holds: '✓', unknown: '·', gap: '…', partly: '!', broken: '✕' } as const;
 
 	function statusOf(index: number): keyof typeof SIGNS {
 		const state = states?.[index];
 		if (state?.isBroken ?? index === failed) return 'broken';
-		return state?.downAt !== undefined ? 'gap' : !state || state.needsRequest ? 'unknown' : 'holds';
+		if (state?.downAt !== undefined) return 'gap';
+		// Grading accepts a site that answers at all, but a tick would deny the requests that are failing.
+		const { site } = invariants[index]!;
+		if (site && isSiteInTrouble(site, source.cluster)) return 'partly';
+		return !state || state.needsRequest ? 'unknown' : 'holds';
 	}
 </script>
 
@@ -28,7 +36,9 @@
 	{#each invariants as { name, say }, index (name)}
 		{@const status = statusOf(index)}
 		<span data-invariant={status}
-			><b aria-hidden="true">{SIGNS[status]}</b>{@html say}<span class="visually-hidden">{t[status]}</span></span
+			><b aria-hidden="true">{SIGNS[status]}</b>{@html say}<span class:visually-hidden={status !== 'partly'}
+				>{t[status]}</span
+			></span
 		>
 	{/each}
 </p>
@@ -47,6 +57,10 @@
 		display: inline-block;
 		min-width: 1.125em;
 		font-weight: 400;
+	}
+
+	[data-invariant='partly'] {
+		color: var(--bad-ink);
 	}
 
 	[data-invariant='broken'] {

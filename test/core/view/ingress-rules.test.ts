@@ -1,0 +1,112 @@
+// What Ingress and the visitors' strip show: the subject, what decides a request, and nothing that's over or withheld.
+import { expect, test } from 'vitest';
+import { ingressView, type IngressFocus, type IngressViewModel } from '../../../src/core/view/ingress/ingress.ts';
+import { isSiteInTrouble } from '../../../src/core/view/ingress/standing-requests.ts';
+import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
+import { NO_SUBJECT } from '../../../src/core/view/subject.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
+import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
+import { Story } from './story.ts';
+
+const CREATE = 'docker service create -d --name';
+const FIREWALL = 'wrk2$ ufw allow 22,2377,4789,7946,8080/tcp && ufw allow 7946/udp && ufw --force enable';
+const FOUR_REQUESTS = 'for i in 1 2 3 4; do curl -s -m 2 mgr1:8080; done';
+
+const site = (): Story =>
+	Story.swarm(1, 2).do(`${CREATE} web -p 8080:80 --replicas 2 --constraint node.role==worker nginx`);
+const shown = ({ world }: Story, focus?: IngressFocus): IngressViewModel =>
+	ingressView(world.view, () => 'worker', undefined, focus);
+const textOf = (view: IngressViewModel): string => JSON.stringify(ingressText(view, 'en'));
+const stopsOf = ({ stages }: IngressViewModel): string[][] =>
+	stages.map(({ stops }) => stops.filter(({ isAbsent }) => !isAbsent).map((one) => `${one.machine} ${one.name}`));
+const statusOf = ({ world }: Story): string =>
+	CLUSTER_TEXTS.en.visitors.status(visitorsStrips(world.view)[0]!).join('');
+
+test("the subject's port is drawn before it's published, and then with each service that has it", () => {
+	const story = site().do('curl mgr1:8080', 1);
+	const subject = { ...NO_SUBJECT, ports: [80] };
+	const start = (name: string, node: string): Story =>
+		story.do(`${CREATE} ${name} -p mode=host,published=80,target=80 --constraint node.hostname==${node} nginx`);
+	story.do('docker service scale -d web=3');
+	expect(textOf(shown(story, { subject }))).toContain('No service publishes port 80.');
+	start('shop', 'wrk1');
+	start('blog', 'wrk2');
+	expect(stopsOf(shown(story, { subject }))).toEqual([
+		['wrk1 80', 'wrk2 80'],
+		['wrk1 shop.1', 'wrk2 blog.1']
+	]);
+	story.do('docker service scale -d shop=2');
+	expect(shown(story, { subject }).pending).toEqual(['shop.2']);
+});
+
+test("a command's requests are summed up with their connections, and dated", () => {
+	const story = site().do('curl wrk1:8080 wrk1:8080 wrk1:8080', 1);
+	expect(shown(story).burst).toMatchObject({ connections: 1, answers: [{ count: 3 }] });
+	story.do("curl -H 'Connection: close' wrk1:8080 wrk1:8080", 25);
+	expect(shown(story).burst).toMatchObject({ connections: 2, answers: [{ count: 1 }, { count: 1 }] });
+	expect(ingressText(shown(story), 'en', { now: story.world.sim.now }).sentence).toContain('20 seconds ago');
+	story.do('docker node update --label-add a=b wrk1', 1);
+	expect(shown(story)).toMatchObject({ burst: undefined, flight: undefined, traffic: [] });
+});
+
+test('a request between two services is drawn with their network', () => {
+	const story = Story.swarm(1, 1).do('docker network create -d overlay back', 1);
+	story.do(`${CREATE} db --network back -p 6379:6379 --constraint node.role==worker redis`, 1);
+	story.do(`${CREATE} app --network back --constraint node.role==manager redis`).do('redis-cli -h wrk1 ping', 1);
+	story.do('docker exec {{container app}} redis-cli -h db ping', 1);
+	expect(stopsOf(shown(story))).toEqual([['mgr1 app.1'], ['wrk1 db.1']]);
+	expect(shown(story).stages[1]!.network).toBe('back');
+});
+
+test("a puzzle shows the lost packet without its rule, and the failure ends with the firewall's repair", () => {
+	const story = site().do(FIREWALL, 1).do(FOUR_REQUESTS, 6);
+	const failures = (focus?: IngressFocus): number => shown(story, focus).traffic.filter((one) => one.failures).length;
+	expect(textOf(shown(story))).toContain('4789/udp');
+	expect(textOf(shown(story, { hidesDiagnosis: true }))).not.toContain('4789');
+	expect(failures({ hidesDiagnosis: true })).toBe(1);
+	story.do('wrk2$ ufw allow 80/tcp', 1);
+	expect([failures(), isSiteInTrouble('8080', story.world.view)]).toEqual([1, true]);
+	story.do('wrk2$ ufw allow 4789/udp', 1).do(FOUR_REQUESTS, 6);
+	expect([failures(), isSiteInTrouble('8080', story.world.view)]).toEqual([0, false]);
+	expect(shown(story).access['wrk2']!.cards[0]!.isOn).toBe(true);
+});
+
+test.each(['host', 'ingress'])(
+	'an open prediction hides whether a node without a task has a port in %s mode',
+	(mode) => {
+		const story = Story.swarm(1, 1);
+		story.do(`${CREATE} web -p mode=${mode},published=8081,target=80 --constraint node.role==worker nginx`);
+		story.do('curl wrk1:8081', 1);
+		const nodes = () => shown(story, { isAsked: true }).ports[0]!.nodes;
+		expect(nodes().map(({ state, next }) => [state === 'unknown', next])).toEqual([
+			[true, undefined],
+			[false, undefined]
+		]);
+		story.do('curl mgr1:8081', 1);
+		expect(nodes()[0]!.state).toBe(mode === 'host' ? 'host-elsewhere' : 'open');
+	}
+);
+
+test('visitors who avoid dead nodes come through a balancer, and those of one node do not', () => {
+	const story = site().do('visitors 8080', 10);
+	const entrances = (): string[] =>
+		shown(story).traffic.flatMap(({ from, to }) => (from.startsWith('0 ') ? to.split(' ')[1]! : []));
+	expect([shown(story).flight!.entry, entrances()]).toEqual(['balancer', ['mgr1', 'wrk1', 'wrk2']]);
+	story.do('fault power off wrk2', 60);
+	expect(entrances()).toEqual(['mgr1', 'wrk1']);
+	story.do('visitors off', 1).do('visitors mgr1:8080', 5);
+	expect(shown(story).flight!.entry).toBeUndefined();
+});
+
+test("a request that's hanging hasn't succeeded", () => {
+	const story = site().do('visitors mgr1:8080', 10);
+	expect(statusOf(story)).toBe('All requests succeed');
+	story.do('fault block wrk2 4789', 3.2);
+	expect([statusOf(story), isSiteInTrouble('mgr1:8080', story.world.view)]).toEqual(['Requests are hanging', true]);
+	story.do('fault heal', 60);
+	expect(statusOf(story)).not.toContain('hanging');
+});
+
+test('a page with the wrong content is not called a failed request', () => {
+	expect(statusOf(site().do('visitors 8080 --expect 555-0142', 5))).toBe('10 of 10 requests got the wrong page');
+});
