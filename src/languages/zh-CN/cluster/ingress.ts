@@ -150,7 +150,7 @@ export const ingress: ClusterTexts['ingress'] = {
 			open: '已发布',
 			host: '开放，仅本节点',
 			'host-elsewhere': '只在其他节点开放',
-			none: '未开放',
+			none: '关闭',
 			unknown: '还没试过',
 			unpublished: '未发布'
 		}
