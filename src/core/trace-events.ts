@@ -832,6 +832,8 @@ export type TraceEvent =
 	| { type: 'engine.overlays'; where: string; ids: string[] }
 	/** A container was connected to one of its machine's bridge networks, or disconnected if `address` is ''. */
 	| { type: 'engine.bridge'; where: string; container: string; network: string; subnet: string; address: string }
+	/** A DNS tool such as dig has looked a name up. `addresses` is empty if it got none. */
+	| { type: 'dns.lookup'; host: string; addresses: readonly string[] }
 	/** The current list of named images on a machine. */
 	| { type: 'image.list'; where: string; images: ImageName[] }
 	/** The current list of tags in a registry container. */
@@ -1051,6 +1053,7 @@ const AUXILIARY_EVENTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'net.access',
 	'engine.overlays',
 	'engine.bridge',
+	'dns.lookup',
 	'discovery.list',
 	'discovery.refusal',
 	'service.pause',

@@ -79,6 +79,8 @@ export class ClusterView {
 	readonly commands: CommandView[] = [];
 	/** The user's last action in this step. The object is replaced on every change. */
 	action: ActionView | undefined = undefined;
+	/** The last lookup by a DNS tool. */
+	lookup: Extract<SeenEvent, { type: 'dns.lookup' }> | undefined = undefined;
 	/** What the user's actions in this step were last about. */
 	touched = nothingTouched();
 	/** The state of classic (standalone) Swarm, if the cluster runs it. */
@@ -159,6 +161,7 @@ export class ClusterView {
 			Object.assign(this.machine(where), { publicAddress, isOutside });
 			this.faults = { ...this.faults, access: { ...this.faults.access, [where]: ports } };
 		}
+		if (event.type === 'dns.lookup') this.lookup = event;
 		if (event.type === 'engine.overlays') this.machine(event.where).overlays = event.ids;
 		if (event.type === 'engine.bridge') reduceBridge(this.machine(event.where), event);
 		this.classic.apply(event);

@@ -1,6 +1,7 @@
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
 import { groupBy } from './group-by.ts';
+import { standingOf } from './lifetime.ts';
 import { shortId, withoutId } from './text/names.ts';
 import type { StoreView } from './reducers/stores.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
@@ -25,6 +26,18 @@ export interface NetworksViewModel {
 	bridges: BridgeMark[];
 	/** The machines on each side of a network partition, side A first. Overlay traffic can't cross between sides. */
 	sides: string[][];
+	lookup: Lookup | undefined;
+}
+
+/** The user's last lookup, while all the addresses that it found are still on an overlay network. */
+export interface Lookup {
+	name: string;
+	t: number;
+	addresses: readonly string[];
+	/** The service whose virtual IP was found, or '' if the addresses are containers'. */
+	service: string;
+	/** The containers that have the addresses, or that are behind the virtual IP. */
+	containers: Pick<Attached, 'id' | 'name'>[];
 }
 
 export interface NetworkMark {
@@ -88,17 +101,38 @@ export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewM
 		.filter(({ driver }) => driver === undefined)
 		.sort((a, b) => Number(b.ingress) - Number(a.ingress) || byName(a.name, b.name));
 	const connected = [...(store?.tasks.values() ?? [])].filter(({ connects }) => connects !== undefined);
+	const marks = store
+		? networks.map((network) => withListing(view, nodes, networkOf(view, store, network, nodes, connected)))
+		: [];
 	return {
 		seenBy: view.seenBy,
 		inSwarm,
 		isOld,
 		nodes: nodes.map(({ key, mark }) => ({ key, mark })),
-		networks: store
-			? networks.map((network) => withListing(view, nodes, networkOf(view, store, network, nodes, connected)))
-			: [],
+		networks: marks,
+		lookup: lookupIn(view, marks),
 		bridges: view.seenBy === '' ? bridgesOf(view, nodes) : [],
 		sides: view.partition.length > 0 ? sidesOf(view).map(({ machines }) => machines) : []
 	};
+}
+
+function lookupIn(view: ClusterView, networks: readonly NetworkMark[]): Lookup | undefined {
+	const { lookup } = view;
+	if (!lookup || standingOf(lookup, view, view.now, { holds: lookup.addresses.length > 0 }) === 'over')
+		return undefined;
+	const { host: name, t, addresses } = lookup;
+	for (const { services, attached } of networks) {
+		const service = services.find(({ vip }) => vip === addresses[0])?.name ?? '';
+		const containers = Object.values(attached)
+			.flat()
+			.filter(
+				({ task, address, isRunning }) =>
+					isRunning && (service ? task?.service === service : addresses.includes(address))
+			)
+			.sort((a, b) => byName(a.name, b.name));
+		if (service || containers.length === addresses.length) return { name, t, addresses, service, containers };
+	}
+	return undefined;
 }
 
 function networkOf(

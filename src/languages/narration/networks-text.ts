@@ -55,6 +55,7 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 	if (bridged.length > 0) tables.push({ ...texts.bridges, rows: bridged });
 	const sentences = [
 		view.isOld ? replicas.old : '',
+		view.lookup ? texts.lookup(view.lookup) : '',
 		texts.total(view.networks.length, view.seenBy),
 		...view.networks.flatMap((network) => {
 			const running = attachedTo(network).filter(({ isRunning }) => isRunning);

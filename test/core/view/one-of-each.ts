@@ -263,6 +263,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 	})),
 	{ type: 'image.list', where: 'wrk1', images: [] },
 	{ type: 'engine.overlays', where: 'wrk1', ids: [] },
+	...[['10.0.1.2'], []].map((addresses): TraceEvent => ({ type: 'dns.lookup', host: 'api', addresses })),
 	...['172.17.0.2', ''].map((address): TraceEvent => ({
 		type: 'engine.bridge',
 		where: 'wrk1',

@@ -26,6 +26,7 @@ const IGNORED_EVENTS: ReadonlySet<SeenEvent['type']> = new Set([
 	'journey',
 	'engine.overlays',
 	'engine.bridge',
+	'dns.lookup',
 	'discovery.list',
 	'discovery.refusal',
 	'life'

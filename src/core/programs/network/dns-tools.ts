@@ -6,6 +6,7 @@ import { byteLength } from '../../sim/utf8.ts';
 import type { LookupResult } from '../../sim/net/uplink.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
 import { parseQueryName, reverseLookup, noteOtherServer, reverseName } from './nslookup.ts';
+import { reportLookup } from './resolve.ts';
 
 const TIMEOUT_MS = 5000;
 const VERSION = '9.18.33-1~deb12u2-Debian';
@@ -28,6 +29,7 @@ function* query(sys: Sys, name: string, type: string): Process<QueryResult> {
 	const plain = name.replace(/(?<=.)\.$/, '');
 	const isReverse = type === 'PTR';
 	const found: LookupResult = isReverse ? yield* reverseLookup(sys, plain) : yield* net.queryDns(plain, hostname);
+	if (type === 'A') reportLookup(sys, plain, found);
 	// Only A and PTR records are simulated. For other types, `['']` means that the name exists but has no records.
 	const answer = typeof found === 'string' || type === 'A' || isReverse ? found : found.length > 0 ? [''] : found;
 	return { name: isReverse ? reverseName(plain) : plain, type, answer, ms: sim.now - started };

@@ -1,7 +1,7 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';
-import { resolve } from './resolve.ts';
+import { reportLookup, resolve } from './resolve.ts';
 
 const HINT = "Try `getent --help' or `getent --usage' for more information.\n";
 const NOT_FOUND = 2;
@@ -39,6 +39,7 @@ function* hosts(sys: Sys, name: string, isDetailed: boolean): Process<boolean> {
 	// List all addresses if the name has several inside the cluster.
 	const inside = net.resolve(name, hostname);
 	const addresses = inside.length > 1 ? inside : found.addresses;
+	reportLookup(sys, name, addresses);
 	const rows = addresses.map((address, i) => {
 		if (!isDetailed) return `${address.padEnd(15)} ${name}\n`;
 		const first = `${address.padEnd(15)} STREAM ${i === 0 ? name : ''}\n`;

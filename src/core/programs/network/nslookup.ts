@@ -3,6 +3,7 @@ import { nameServerOf } from '../../formats/name-server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { LookupResult } from '../../sim/net/uplink.ts';
+import { reportLookup } from './resolve.ts';
 
 const TIMEOUT_MS = 5000;
 const ONLY_A = /^-(type|q|query|querytype)=a$/i;
@@ -26,6 +27,7 @@ export const nslookup: Program = {
 		const found = isAddress
 			? yield* reverseLookup(sys, name)
 			: yield* sys.machine.net.queryDns(name, sys.machine.hostname);
+		if (!isAddress) reportLookup(sys, name, found);
 		if (found === 'no answer') {
 			yield* sleep(TIMEOUT_MS);
 			yield* sys.stdout.write(';; connection timed out; no servers could be reached\n\n');

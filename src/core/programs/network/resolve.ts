@@ -15,6 +15,11 @@ export interface Destination {
 	mayBeIpv6?: boolean;
 }
 
+/** Tells the diagrams what a DNS tool has found. Other programs' lookups are only a step towards a request. */
+export function reportLookup({ machine }: Pick<Sys, 'machine'>, host: string, found: string | readonly string[]): void {
+	machine.sim.trace.emit({ type: 'dns.lookup', host, addresses: typeof found === 'string' ? [] : [...found] });
+}
+
 /** The reason why a name couldn't be resolved. */
 export type ResolveError = 'unknown' | 'temporary failure' | 'wrong family' | 'timed out';
 

@@ -1,4 +1,4 @@
-import type { Attached, NetworkMark, NetworkService } from '../networks.ts';
+import type { Attached, Lookup, NetworkMark, NetworkService } from '../networks.ts';
 
 /** Returns the letter for a side of a partition: A, B and so on, as in the Raft diagram. */
 export function letterOf(side: number): string {
@@ -43,6 +43,10 @@ export interface NetworksTexts {
 	/** Describes a partition, given the names of the machines on each side. */
 	split(sides: readonly (readonly string[])[]): string;
 	side(letter: string): string;
+	/** Says what a lookup has found. */
+	lookup(lookup: Lookup): string;
+	/** Heads the drawing of a lookup. */
+	found: string;
 	/** States the number of networks. `seenBy` is the manager whose point of view is shown, or ''. */
 	total(networks: number, seenBy: string): string;
 	/** Describes a network. `nodes` lists the nodes that run containers attached to it. */

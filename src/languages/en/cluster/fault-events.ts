@@ -53,8 +53,11 @@ export const faultEvents: Pick<
 	| 'net.access'
 	| 'engine.overlays'
 	| 'engine.bridge'
+	| 'dns.lookup'
 > = {
 	'engine.overlays': ({ where }) => `the overlay networks on ${where} changed`,
+	'dns.lookup': ({ host, addresses }) =>
+		addresses.length > 0 ? `${host} resolved to ${addresses.join(', ')}` : `${host} didn't resolve`,
 	'engine.bridge': ({ where, network, address }) => `a container on ${where} ${address ? 'joined' : 'left'} ${network}`,
 	'net.access': ({ where }) => `the open ports of ${where} changed`,
 	'net.firewall': ({ where, closed }) =>

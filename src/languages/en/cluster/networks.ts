@@ -30,6 +30,12 @@ export const networks: NetworksTexts = {
 	split: (sides) =>
 		`The network is split. ${sides.map((names, i) => `Side ${letterOf(i)}: ${listSome(names)}. `).join('')}Containers on different sides can't reach each other, even if they're on the same overlay network.`,
 	side: (letter) => `side ${letter}`,
+	lookup({ name, addresses, service, containers }) {
+		const found = `You looked up ${name}, and got ${list(addresses)}`;
+		if (service) return `${found}, the virtual IP of ${service}.`;
+		return `${found}, the ${addresses.length === 1 ? 'address' : 'addresses'} of ${list(containers.map((one) => one.name))}.`;
+	},
+	found: 'Lookup',
 	total(networks, seenBy) {
 		const has = `the swarm has ${count(networks, 'overlay network')}.`;
 		return seenBy === '' ? `T${has.slice(1)}` : `As far as ${seenBy} knows, ${has}`;

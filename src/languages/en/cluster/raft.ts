@@ -200,6 +200,8 @@ export const raft = {
 	logRule: 'The thick line marks the last committed entry.',
 	logBehind: (name: string, entries: number, knows: boolean): string =>
 		`${name} is missing the last ${entries === 1 ? 'entry' : `${entries} entries`}${knows ? '' : " but can't know that"}.`,
+	/** Heads the entry of the latest change, longest first. */
+	logChange: (index: number): string[] => [`${index}: new entry`, `${index}: new`, 'new'],
 	logOlder: 'Older entries',
 	logNewer: 'Newer entries',
 	logOnly: (name: string): string => `${name} only knows its own log.`,

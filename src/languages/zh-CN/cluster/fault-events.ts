@@ -43,8 +43,11 @@ export const faultEvents: Pick<
 	| 'net.access'
 	| 'engine.overlays'
 	| 'engine.bridge'
+	| 'dns.lookup'
 > = {
 	'engine.overlays': ({ where }) => `${where} 上的覆盖网络变了`,
+	'dns.lookup': ({ host, addresses }) =>
+		addresses.length > 0 ? `${host} 解析到了 ${addresses.join('、')}` : `${host} 无法解析`,
 	'engine.bridge': ({ where, network, address }) => `${where} 上的一个容器${address ? '接入' : '离开'}了 ${network}`,
 	'net.access': ({ where }) => `${where} 开放的端口变了`,
 	'net.firewall': ({ where, closed }) =>

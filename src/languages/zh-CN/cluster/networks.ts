@@ -26,8 +26,11 @@ export const networks: NetworksTexts = {
 	moreTasks: (n) => `另有 ${n} 个`,
 	moreNodes: (n) => `另有 ${n} 个节点`,
 	split: (sides) =>
-		`网络已断开。${sides.map((names, i) => `${letterOf(i)} 侧：${names.length > MAX_NODES ? `${names.length} 台机器` : list(names)}。`).join('')}不在同一侧的容器，即使接入了同一个覆盖网络，也无法互相访问。`,
+		`发生了网络分区。${sides.map((names, i) => `${letterOf(i)} 侧：${names.length > MAX_NODES ? `${names.length} 台机器` : list(names)}。`).join('')}不在同一侧的容器，即使接入了同一个覆盖网络，也无法互相访问。`,
 	side: (letter) => `${letter} 侧`,
+	lookup: ({ name, addresses, service, containers }) =>
+		`你查询了 ${name}，得到 ${addresses.join('、')}，也就是 ${service ? `${service} 的虚拟 IP` : `${containers.map((one) => one.name).join('、')} 的地址`}。`,
+	found: 'DNS 查询',
 	total: (networks, seenBy) => `${seenBy === '' ? '' : `据 ${seenBy} 所知，`}集群有 ${networks} 个覆盖网络。`,
 	network({ name }, containers, nodes) {
 		if (containers === 0) return `没有容器接入 ${name}。`;

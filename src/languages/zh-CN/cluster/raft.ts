@@ -135,6 +135,7 @@ export const raft: ClusterTexts['raft'] = {
 	logRule: '粗线标出最后一个已提交的条目。',
 	logBehind: (name: string, entries: number, knows: boolean): string =>
 		`${name} 缺少最新的 ${entries} 个条目${knows ? '' : '，但自己无从得知'}。`,
+	logChange: (index) => [`${index}：新条目`, '新条目'],
 	logOlder: '更早的条目',
 	logNewer: '更新的条目',
 	logOnly: (name: string): string => `${name} 只知道自己的日志。`,

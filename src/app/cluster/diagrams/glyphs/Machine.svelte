@@ -80,9 +80,12 @@
 		/>
 	{/if}
 	{#if isCutOff}
-		<g class="trouble cut" transform="translate({r * 0.8} {r * 0.7}) scale({Math.max(badge, r * 0.7) / 9})">
+		<g class="trouble cut" transform="translate({r * 0.65} {r * 0.7}) scale({Math.max(badge, r * 0.7) / 9})">
 			<circle r="9" />
-			<path d="M-2.6-2.6H-3.6a2.6 2.6 0 0 0 0 5.2h1M2.6-2.6h1a2.6 2.6 0 0 1 0 5.2h-1M1.2-5.4-1.2 5.4" />
+			<path
+				transform="rotate(-45)"
+				d="M-2-2.3h-2.4a2.3 2.3 0 0 0 0 4.6H-2M2-2.3h2.4a2.3 2.3 0 0 1 0 4.6H2M0-6.4v1.6M0 6.4v-1.6"
+			/>
 		</g>
 	{/if}
 	{#if mark.troubles}
@@ -177,7 +180,7 @@
 	.cut path {
 		fill: none;
 		stroke: var(--bad-ink);
-		stroke-width: 1.7;
+		stroke-width: 1.5;
 		stroke-linecap: round;
 	}
 

@@ -11,10 +11,12 @@
 		networks: readonly Network[];
 		/** True to name the network beside each address. */
 		isNamed: boolean;
+		/** The addresses that the last lookup has found. */
+		found: readonly string[];
 		language: Language;
 	}
 
-	let { member, networks, isNamed, language }: Props = $props();
+	let { member, networks, isNamed, found, language }: Props = $props();
 	let texts = $derived(CLUSTER_TEXTS[language].networks);
 	let state = $derived(stateOf(member, language));
 	let connections = $derived(
@@ -40,7 +42,7 @@
 	</p>
 	{#each connections as { network, address }, i (i)}
 		<p class="address" style:line-height="{WIRING.address}px" data-address={address} data-of={network}>
-			<span>{address}</span>{#if isNamed}<small>{network}</small>{/if}
+			<span class:found={found.includes(address)}>{address}</span>{#if isNamed}<small>{network}</small>{/if}
 		</p>
 	{/each}
 </div>

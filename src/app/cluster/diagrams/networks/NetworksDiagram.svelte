@@ -16,12 +16,13 @@
 	import { roving } from '../frame/roving.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import SmallList from '../frame/SmallList.svelte';
+	import LookupLine from './LookupLine.svelte';
 	import NetworkMember from './NetworkMember.svelte';
 	import NodeWires from './NodeWires.svelte';
 	import { lineOf, WIRING, wiringOf, type Member, type Network } from './wires.ts';
 	import { networksZoom } from './zoom.ts';
 
-	let { view, size, language, onfocus, onmenu }: DrawingProps<NetworksViewModel> = $props();
+	let { view, now, size, language, onfocus, onmenu }: DrawingProps<NetworksViewModel> = $props();
 	const uid = $props.id();
 
 	/** Maximum number of nodes shown side by side. Larger clusters have one row per node. */
@@ -46,7 +47,7 @@
 	let used = $derived(nodes.filter(({ members }) => members.length > 0));
 	let serviceCount = $derived(view.networks.flatMap(({ services }) => services).length);
 	let special = $derived(view.networks.filter((one) => one.encrypted || one.attachable || one.internal));
-	let listLines = $derived(serviceCount + Math.min(1, special.length));
+	let listLines = $derived(serviceCount + Math.min(1, special.length) + Number(view.lookup !== undefined));
 	let zoom = $derived(
 		space.isStage && !inRows && view.sides.length === 0 ? networksZoom(nodes, networks.length, listLines, space) : 1
 	);
@@ -56,7 +57,13 @@
 		view.nodes.filter(({ key }) => isListed[key] === false).map(({ mark }) => mark.machine);
 </script>
 
-{#snippet box(member: Member)}<NetworkMember {member} {networks} {isNamed} {language} />{/snippet}
+{#snippet box(member: Member)}<NetworkMember
+		{member}
+		{networks}
+		{isNamed}
+		found={view.lookup?.addresses ?? []}
+		{language}
+	/>{/snippet}
 
 {#snippet columns()}
 	<!-- The list below repeats these options, but is often out of view. -->
@@ -146,6 +153,7 @@
 			<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
 			{#if view.isOld}<p class="notice">{CLUSTER_TEXTS[language].replicas.old}</p>{/if}
 			{#if view.sides.length > 0}<p class="notice">{texts.split(view.sides)}</p>{/if}
+			{#if view.lookup}<LookupLine lookup={view.lookup} {now} {language} />{/if}
 			{#if !inRows}{@render columns()}{/if}
 			{#each view.networks as network (network.id)}
 				<section data-network={network.name} aria-label={network.name}>
@@ -163,7 +171,10 @@
 							aria-label={texts.service(service, network.isIngress)}
 						>
 							<strong>{service.name}</strong>
-							{#if service.vip}<span>{texts.vip} <code>{service.vip}</code></span>{:else}<span>{texts.noVip}</span>{/if}
+							{#if service.vip}<span
+									>{texts.vip}
+									<code class:found={view.lookup?.addresses.includes(service.vip)}>{service.vip}</code></span
+								>{:else}<span>{texts.noVip}</span>{/if}
 							{#if network.isIngress}
 								<span>{texts.noDns}</span>
 							{:else}
@@ -210,6 +221,13 @@
 		grid-template-columns: auto repeat(var(--nodes), minmax(min-content, 1fr));
 		justify-content: start;
 		margin-bottom: 0.375rem;
+	}
+
+	.networks :global(.found) {
+		border-radius: 2px;
+		outline: 1px solid var(--honey-ink);
+		background: var(--honey-soft);
+		font-weight: 600;
 	}
 
 	.special {

@@ -1,5 +1,6 @@
 <!-- @component Draws the quorum, and in the machines' rows each manager's role, its timer and the latest exchange. -->
 <script lang="ts">
+	import { isStranded } from '../../../../core/view/raft/leaders.ts';
 	import type { RaftManager, RaftViewModel } from '../../../../core/view/raft/raft.ts';
 	import type { Subject } from '../../../../core/view/subject.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
@@ -113,10 +114,7 @@
 		{onfocus}
 		{onmenu}
 	>
-		<QuorumPanel
-			panel={layout.panel}
-			isLed={view.quorum.hasLeader && (isAsked || view.quorum.holds) && view.managers.length > 0}
-		/>
+		<QuorumPanel panel={layout.panel} isLed={view.quorum.hasLeader && !isStranded(view) && view.managers.length > 0} />
 		{#each layout.frame.rows as row (row.key)}
 			{@const manager = managerIn(row)}
 			{@const { machine, isFormer, seq } = row.node.mark}

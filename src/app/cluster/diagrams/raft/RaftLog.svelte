@@ -1,6 +1,6 @@
 <!--
 	@component Draws the managers' logs in their rows. Committed entries are solid, other entries are dashed, and
-	overwritten ones are struck through.
+	overwritten ones are struck through. The latest change's entry has a thick outline.
 -->
 <script lang="ts">
 	import type { RaftLog } from '../../../../core/view/raft/raft.ts';
@@ -58,9 +58,10 @@
 >
 	{#if scrolls}<rect class="hit" {x} {y} {width} {height} />{/if}
 	<g aria-hidden="true"><Labels labels={layout.labels} /></g>
-	{#each layout.entries as { machine, entry, seq, labels, ...box } (`${machine} ${entry.index} ${entry.term} ${entry.state === 'overwritten'}`)}
+	{#each layout.entries as { machine, entry, seq, isNew, labels, ...box } (`${machine} ${entry.index} ${entry.term} ${entry.state === 'overwritten'}`)}
 		<g
 			class={entry.state}
+			class:new={isNew}
 			data-mark="entry {machine} {entry.index} {entry.state}"
 			data-seq={seq}
 			role="graphics-symbol"
@@ -122,6 +123,12 @@
 	.cell {
 		fill: var(--sunk);
 		stroke: var(--ink-2);
+	}
+
+	.new .cell {
+		fill: var(--honey-soft);
+		stroke: var(--honey-ink);
+		stroke-width: 2.5;
 	}
 
 	.open .cell {

@@ -12,7 +12,8 @@ export interface LogLayout extends Box {
 	indices: number[];
 	/** The width that each of them takes. */
 	pitch: number;
-	entries: (Box & { machine: string; entry: LogMark; seq: number | undefined; labels: Label[] })[];
+	/** `isNew` marks the entry of the change that the diagram is showing. */
+	entries: (Box & { machine: string; entry: LogMark; seq: number | undefined; isNew: boolean; labels: Label[] })[];
 	/** The marks after each manager's last committed entry. */
 	commits: (Point & { machine: string; height: number })[];
 	labels: Label[];
@@ -40,8 +41,12 @@ export function logLayout(
 	const { y, height: heading } = frame.headings;
 	const box = { ...stretch, y, height: frame.panel.height };
 	const layout: LogLayout = { ...box, indices, pitch, entries: [], commits: [], labels: [] };
+	const changes = view.exchanges.filter((exchange) => exchange.type === 'change');
 	for (const index of heading > 0 ? indices : []) {
-		const label = labelAt(String(index), 0, y + heading / 2 - 1, mono(11, 500), 'quiet');
+		const named = changes.some((change) => change.index === index) ? t.logChange(index) : [];
+		const text = named.find((one) => widthIn(one, sans(11, 600)) <= pitch - 6 - 2 * BUTTON);
+		const middle = y + heading / 2 - 1;
+		const label = text ? labelAt(text, 0, middle, sans(11, 600)) : labelAt(String(index), 0, middle, FONT, 'quiet');
 		layout.labels.push({ ...label, x: xOf(index) + (pitch - 6 - label.width) / 2 });
 	}
 	for (const { machine, cells, commit, lastIndex, snapshotTo, seq } of view.log.rows) {
@@ -55,7 +60,18 @@ export function logLayout(
 			const labels = lines.map((line, i) =>
 				labelAt(line, xOf(entry.index) + 4, top + height / 2 + (i - (lines.length - 1) / 2) * 13, FONT, 'inherit')
 			);
-			layout.entries.push({ machine, entry, seq, labels, x: xOf(entry.index), y: top, width: pitch - 6, height });
+			const isNew = changes.some(({ index, term }) => index === entry.index && term === entry.term);
+			layout.entries.push({
+				machine,
+				entry,
+				seq,
+				isNew,
+				labels,
+				x: xOf(entry.index),
+				y: top,
+				width: pitch - 6,
+				height
+			});
 		}
 		// Without entries in view, a row says where its log is.
 		const room = ((shown[0]?.index ?? last + 1) - first) * pitch - 8;

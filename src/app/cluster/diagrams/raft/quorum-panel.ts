@@ -74,7 +74,7 @@ export function quorumPanel(
 		say(view.hadManagers ? t.gone : `docker swarm init ${t.none.text}`, sans(px), 'quiet');
 	} else {
 		say(isAsked ? t.panel.count(quorum) : t.panel.needs(quorum), sans(px, 600), 'ink', true);
-		if (isWide && panel.height >= ROOMY_FROM && !isAsked) say(t.panel.meaning(quorum), sans(px), 'quiet');
+		if (isWide && panel.height >= ROOMY_FROM && !isAsked && !partition) say(t.panel.meaning(quorum), sans(px), 'quiet');
 		if (!partition || !isWide) addIcons(view.managers);
 		if (!partition) {
 			const tone = quorum.holds && quorum.hasLeader ? 'good' : 'bad';

@@ -54,6 +54,7 @@ const HEADING = sans(11.5);
 /** The widths of the timers, the tasks and the machines' labels, in rows from a certain width. */
 const WIDTHS = [
 	{ from: 620, timers: 118, tasks: 96, labels: 80 },
+	{ from: 500, timers: 64, tasks: 60, labels: 60 },
 	{ from: 380, timers: 64, tasks: 36, labels: 60 },
 	{ from: 0, timers: 34, tasks: 17, labels: 0 }
 ];
