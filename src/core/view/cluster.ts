@@ -55,6 +55,8 @@ export class ClusterView {
 	now = 0;
 	/** The manager whose point of view this is, or '' for the actual state. */
 	readonly seenBy: string = '';
+	/** True in a `veiledView`. */
+	declare readonly hidesBlockedPorts?: true;
 	/**
 	 * The current lesson step and when it began. The diagrams' counters reset with each step. `number` is 0 outside
 	 * lessons.

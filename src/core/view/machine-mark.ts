@@ -119,10 +119,11 @@ function faultsOf(view: ClusterView, name: string): Pick<MachineMark, 'troubles'
 	const isClosed = faults.firewalls?.[name]?.closed.some(
 		(port) => port !== '2377/tcp' || view.managers().includes(name)
 	);
+	const isBlocked = isClosed || faults.ports.some(({ machine }) => machine === name);
 	const troubles: MachineFault[] = [
 		...(faults.fullDisks.includes(name) ? (['disk'] as const) : []),
 		...(faults.clocks.some(({ machine }) => machine === name) ? (['clock'] as const) : []),
-		...(isClosed || faults.ports.some(({ machine }) => machine === name) ? (['port'] as const) : [])
+		...(isBlocked && !view.hidesBlockedPorts ? (['port'] as const) : [])
 	];
 	return troubles.length > 0 ? { troubles } : {};
 }

@@ -10,10 +10,11 @@ import '../../common/eager-world.ts';
 import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { scriptOf, startSetting } from '../../core/lesson/figure/settings.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import type { ClusterView } from '../../core/view/cluster.ts';
+import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
 import type { Language } from '../../core/locale/languages.ts';
 import { onlyPicture, withoutComments } from './only-picture.ts';
 import { renderComponent } from './render-component.ts';
+import { heightOf, spacer, statesOf } from './room.ts';
 import { widestText } from './widest-text.ts';
 
 measureWith(widestText);
@@ -22,6 +23,10 @@ interface FinalState {
 	cluster: ClusterView;
 	now: number;
 	facts: ReturnType<FigureRun['facts']>;
+	events: readonly SeenEvent[];
+	from: number;
+	/** The greatest height of the drawings, by language and width. */
+	tallest: Map<string, number>;
 }
 
 const finalStates = new Map<string, FinalState>();
@@ -34,7 +39,15 @@ function finalStateOf(figure: Figure): FinalState {
 	const key = JSON.stringify(what, (name, value: unknown) => (name === 'line' ? undefined : value));
 	if (!finalStates.has(key)) {
 		const run = playFigure(figure);
-		finalStates.set(key, { cluster: run.world.view, now: run.world.sim.now, facts: run.facts() });
+		const { view, sim } = run.world;
+		finalStates.set(key, {
+			cluster: view,
+			now: sim.now,
+			facts: run.facts(),
+			events: sim.trace.retained,
+			from: run.from,
+			tallest: new Map()
+		});
 	}
 	return finalStates.get(key)!;
 }
@@ -51,7 +64,7 @@ export async function stillOf(
 	idPrefix = figure.id
 ): Promise<{ still: Still; styles: string[] }> {
 	await loadPicture(figure, language);
-	const { cluster, now, facts } = finalStateOf(figure);
+	const { cluster, now, facts, events, from, tallest } = finalStateOf(figure);
 	const { machines } = scriptOf(figure, startSetting(figure)).cluster;
 	const styles: string[] = [];
 	const draw = (form: keyof StillPicture, width: number): string => {
@@ -60,9 +73,22 @@ export async function stillOf(
 		styles.push(...picture.styles);
 		return withoutComments(picture.html);
 	};
+	const withRoom = (form: keyof typeof STILL_WIDTHS): string => {
+		const width = STILL_WIDTHS[form];
+		const html = draw(form, width);
+		const key = [figure.view, figure.show, language, width].join();
+		if (!tallest.has(key)) {
+			let most = 0;
+			// Rollout only gains lanes as it goes, and is slow to draw.
+			for (const state of figure.view === 'rollout' ? [] : statesOf(events, from))
+				most = Math.max(most, heightOf(renderComponent(Picture, { figure, machines, language, width, ...state }).html));
+			tallest.set(key, most);
+		}
+		return onlyPicture(html) + spacer(tallest.get(key)! - heightOf(html));
+	};
 	const still = {
-		wide: onlyPicture(draw('wide', STILL_WIDTHS.wide)),
-		narrow: onlyPicture(draw('narrow', STILL_WIDTHS.narrow)),
+		wide: withRoom('wide'),
+		narrow: withRoom('narrow'),
 		text: draw('text', STILL_WIDTHS.wide),
 		outcome: outcomeOf(figure, facts)
 	};

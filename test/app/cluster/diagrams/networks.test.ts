@@ -19,6 +19,25 @@ const all = (html: string, attribute: string): string[] =>
 	[...html.matchAll(new RegExp(` ${attribute}="([^"]*)"`, 'g'))].map((m) => m[1]!);
 const given = { now: 0, speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
 
+it('draws what a lookup has found, until the user moves on', () => {
+	const story = Story.swarm(1, 2)
+		.do('docker network create -d overlay --attachable back', 5)
+		.do('docker service create -d --name api --network back --replicas 3 nginx:alpine')
+		.do('docker run -d --name client --network back nicolaka/netshoot sleep 1d', 60);
+	const after = (line: string): ReturnType<typeof networksView> =>
+		networksView(story.do(line, 3).world.view, () => 'worker');
+	const view = after('docker exec client dig +short api');
+	const { vip } = view.networks.find(({ name }) => name === 'back')!.services[0]!;
+	expect(networksText(view, 'en').sentence).toContain(`You looked up api, and got ${vip}, the virtual IP of api.`);
+	const { body } = render(NetworksDiagram, { props: { ...given, view, size: 'focus', language: 'en' } });
+	expect(all(body, 'data-lookup')).toEqual(['api']);
+	expect(networksText(after('docker exec client nslookup tasks.api'), 'en').sentence).toContain(
+		'the addresses of api.1, api.2 and api.3.'
+	);
+	expect(after('docker service scale -d api=4').lookup).toBeUndefined();
+	expect(after('docker exec client dig +short nothing').lookup).toBeUndefined();
+});
+
 describe.each(['en', 'zh-CN'] as const)('the Networks diagram in %s', (language) => {
 	it.each([
 		['whole', whole],

@@ -9,6 +9,7 @@ import {
 import { rowOf } from '../../../../src/app/cluster/diagrams/rows/frame.ts';
 import { subtitlesOf } from '../../../../src/app/cluster/diagrams/rows/row-head.ts';
 import { lastActionIn } from '../../../../src/core/view/last-action.ts';
+import { veiledView } from '../../../../src/core/view/perspectives/veiled-view.ts';
 import { raftView, type RaftViewModel } from '../../../../src/core/view/raft/raft.ts';
 import { sideIndexOf } from '../../../../src/core/view/sides.ts';
 import { NO_SUBJECT } from '../../../../src/core/view/subject.ts';
@@ -151,4 +152,23 @@ it("shows the zones, and keeps the subject's tasks first, named and inside their
 		expect(Math.min(y - row.y, row.y + row.height - y - height)).toBeGreaterThan(1);
 		if (task.service === 'db') expect([x, names.length]).toEqual([Math.min(...boxes.map((box) => box.x)), 1]);
 	}
+});
+
+it("marks a change's entry in each manager's log", () => {
+	const { log } = layoutOf(Story.swarm(3, 1).do('mgr2$ docker node update --label-add disk=ssd wrk1', 3), {
+		log: true
+	});
+	expect(log!.entries.filter(({ isNew }) => isNew).map(({ machine }) => machine)).toEqual(['mgr1', 'mgr2', 'mgr3']);
+	expect(log!.labels.filter(({ text }) => text.includes('new'))).toHaveLength(1);
+});
+
+it("doesn't point at the machine with a blocked port while the diagnosis is withheld", () => {
+	const story = Story.swarm(1, 2);
+	const textOf = (isVeiled: boolean): string =>
+		JSON.stringify(raftText(raftView(veiledView(story.world.view, isVeiled), () => 'worker'), 'en'));
+	story.do('fault block wrk1 4789', 1);
+	expect(textOf(false)).toContain('port blocked');
+	expect(textOf(true)).not.toContain('port blocked');
+	story.do('fault power off wrk2', 1);
+	expect(textOf(true)).toContain('no power');
 });

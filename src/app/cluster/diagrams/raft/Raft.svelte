@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { raftView } from '../../../../core/view/raft/raft.ts';
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
+	import { veiledView } from '../../../../core/view/perspectives/veiled-view.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
 	import { provideLastAction } from '../rows/last-action.svelte.ts';
@@ -34,7 +35,7 @@
 	let to = $state<number | undefined>();
 	let view = $derived.by(() => {
 		const window = form === 'text' ? { count: SHOWN.table } : { count: SHOWN.picture, ...(to !== undefined && { to }) };
-		return raftView(source.cluster, shapesOf(machines), window);
+		return raftView(veiledView(source.cluster, isAsked || hidesDiagnosis), shapesOf(machines), window);
 	});
 	let clusters = $derived(still?.frames);
 	let frames = $derived(clusters?.map((frame) => raftView(frame, shapesOf(machines))));

@@ -6,6 +6,7 @@
 	import { lastDeadline } from '../../../../core/view/replicas/explained-task.ts';
 	import { replicasView, type ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { replicasText } from '../../../../languages/narration/replicas-text.ts';
+	import { veiledView } from '../../../../core/view/perspectives/veiled-view.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { provideLastAction } from '../rows/last-action.svelte.ts';
@@ -47,7 +48,7 @@
 	}
 	let view = $derived.by(() => {
 		void second;
-		return viewOf(source.cluster);
+		return viewOf(veiledView(source.cluster, isAsked || hidesDiagnosis));
 	});
 	let clusters = $derived(still?.frames);
 	let frames = $derived(clusters?.map(viewOf));

@@ -1,6 +1,7 @@
 // Lays out a machine's labels and tasks at the right end of its row, for the views that are about something else.
 import { max, sum } from 'd3';
-import { boxesOf, type TaskMark } from '../../../../core/view/replicas/replicas.ts';
+import { boxesOf, type ServiceBand, type TaskMark } from '../../../../core/view/replicas/replicas.ts';
+import { readsLabel, type Rule } from '../../../../core/view/replicas/rules.ts';
 import { isAside, NO_SUBJECT, type Subject } from '../../../../core/view/subject.ts';
 import { isEnded } from '../../../../core/view/task-states.ts';
 import type { Box } from '../layout/boxes.ts';
@@ -20,6 +21,8 @@ interface Options {
 	/** False for tasks that the view draws itself. */
 	isShown?: (task: TaskMark) => boolean;
 	subject?: Subject | undefined;
+	/** The labels that the rules of the subject among these services read come first. */
+	services?: readonly ServiceBand[];
 	/** The width that the machines' labels may take besides the tasks. Without it, they share the tasks' room. */
 	forLabels?: number;
 }
@@ -39,14 +42,15 @@ const COUNT = sans(11, 600);
  * @param most the widest that the tasks may get
  */
 export function smallTasks({ rows }: Frame, most: number, options: Options = {}): SmallTasks {
-	const { isShown = () => true, subject = NO_SUBJECT, forLabels } = options;
+	const { isShown = () => true, subject = NO_SUBJECT, services = [], forLabels } = options;
 	const isMain = ({ service }: TaskMark): boolean => !isAside(subject, service);
 	const all = rows.map(({ node }) =>
 		boxesOf(node)
 			.filter((task) => isShown(task) && task.state !== 'complete' && !isEnded(task.listed))
 			.sort((a, b) => Number(isMain(b)) - Number(isMain(a)))
 	);
-	const labels = rows.map((row) => labelsIn(row, forLabels ?? (most - PAD) / 2));
+	const rules = services.flatMap((band) => (isAside(subject, band.name) ? [] : band.rules));
+	const labels = rows.map((row) => labelsIn(row, rules, forLabels ?? (most - PAD) / 2));
 	const longest = max(labels.flat(), (text) => widthIn(text, LABEL)) ?? 0;
 	const labelsWidth = longest && longest + PAD;
 	const room = most - PAD - (forLabels === undefined ? labelsWidth : 0);
@@ -61,8 +65,8 @@ export function smallTasks({ rows }: Frame, most: number, options: Options = {})
 }
 
 /** Returns as many of a machine's labels as fit into its row. */
-const labelsIn = ({ node, height }: FrameRow, width: number): string[] =>
-	node.labels.filter((text) => widthIn(text, LABEL) <= width).slice(0, Math.floor(height / LABEL_LINE));
+const labelsIn = ({ node, height }: FrameRow, rules: readonly Rule[], width: number): string[] =>
+	node.labels.filter((text) => widthIn(text, LABEL) <= width).sort((a, b) => Number(readsLabel(rules, b)) - Number(readsLabel(rules, a))).slice(0, Math.floor(height / LABEL_LINE));
 
 interface Chip {
 	task: TaskMark;
