@@ -2,7 +2,7 @@ import type { Language } from '../../core/locale/languages.ts';
 import { ageOf } from './age.ts';
 import { explain } from './explain.ts';
 import { isOpen, type IngressRequest, type IngressViewModel } from '../../core/view/ingress/ingress.ts';
-import type { TextAlternative, TextTable } from './text-alternative.ts';
+import { labelTables, type TextAlternative, type TextTable } from './text-alternative.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** Describes a request's outcome, with a sentence for each hop that needs explaining. */
@@ -120,6 +120,7 @@ export function ingressText(view: IngressViewModel, language: Language, { now = 
 		...(flight?.entry ? [texts.entries[flight.entry]] : []),
 		...(age ? [texts.endedAgo(age)] : [])
 	];
+	tables.push(...labelTables(view.replicas, language));
 	return { sentence: sentences.join(space), tables: tables.filter(({ rows }) => rows.length > 0) };
 }
 

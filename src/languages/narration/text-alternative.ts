@@ -1,5 +1,6 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { RaftViewModel } from '../../core/view/raft/raft.ts';
+import type { ReplicasViewModel } from '../../core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 import { scriptsOf } from './raft-script.ts';
 
@@ -72,6 +73,7 @@ export function raftText(view: RaftViewModel, language: Language, now = 0, isAsk
 			}))
 		});
 	}
+	tables.push(...labelTables(view.replicas, language));
 	const flying = view.messages.filter(({ state, kind }) => state === 'flying' && kind !== 'H');
 	if (flying.length > 0) {
 		tables.push({
@@ -95,6 +97,15 @@ export function raftText(view: RaftViewModel, language: Language, now = 0, isAsk
 	// The exchange follows the managers, because the log is long.
 	if (said.length > 0) tables.splice(1, 0, { caption: table.exchange, head: table.exchangeHead, rows: said });
 	return { sentence: raftSentence(view, language, isAsked), tables };
+}
+
+/** Lists the machines' labels that the rows show, if there are any. */
+export function labelTables({ nodeRows }: ReplicasViewModel, language: Language): TextTable[] {
+	const { machine, comma } = CLUSTER_TEXTS[language];
+	const rows = nodeRows.flatMap(({ key, mark, labels }) =>
+		labels.length > 0 ? { key, cells: [mark.machine, labels.join(comma)], seq: mark.seq } : []
+	);
+	return rows.length > 0 ? [{ ...machine.labels, rows }] : [];
 }
 
 export function raftSentence(view: RaftViewModel, language: Language, isAsked = false): string {

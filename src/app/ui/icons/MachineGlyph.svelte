@@ -46,8 +46,6 @@
 	.off .body {
 		fill: none;
 		stroke: var(--ink-3);
-		stroke-dasharray: 2 1.8;
-		stroke-linecap: butt;
 	}
 
 	.sign {

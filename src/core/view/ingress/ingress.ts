@@ -17,6 +17,7 @@ import { isWanted } from '../task-states.ts';
 
 /** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step. */
 export interface IngressViewModel {
+	subject: Subject;
 	/** The machines' rows, which the diagram shares with Replicas. */
 	replicas: ReplicasViewModel;
 	/** The machines that the text alternative lists: swarm nodes, public servers, and any others on the selected request's path. */
@@ -270,7 +271,8 @@ export function ingressView(
 	return {
 		replicas,
 		rows,
-		access: accessOf(rows, view, { isBypassHidden, hidesDiagnosis }),
+		subject,
+		access: accessOf(rows, view, { isBypassHidden, hidesDiagnosis: hidesDiagnosis || isAsked }),
 		ports,
 		flight,
 		burst,

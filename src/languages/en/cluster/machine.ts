@@ -29,6 +29,7 @@ export const machine = {
 		waits: (name: string): string => `Your command on ${name} is still waiting`,
 		awaitsLeader: (name: string): string => `You ran a command on ${name}, and it's still waiting for a leader`
 	},
+	labels: { caption: 'Node labels', head: ['Node', 'Labels'] },
 	notInSwarm: 'not in a swarm',
 	joining: 'trying to join',
 	/** Label for a stale node whose machine has rejoined with a new node ID. */

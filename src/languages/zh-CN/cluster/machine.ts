@@ -20,6 +20,7 @@ export const machine: ClusterTexts['machine'] = {
 		waits: (name) => `你在 ${name} 上执行的命令还在等待`,
 		awaitsLeader: (name) => `你在 ${name} 上执行了命令，它还在等待领导者`
 	},
+	labels: { caption: '节点标签', head: ['节点', '标签'] },
 	notInSwarm: '不在集群中',
 	joining: '正在尝试加入',
 	former: '旧记录',

@@ -165,7 +165,12 @@ it("marks a change's entry in each manager's log", () => {
 it("doesn't point at the machine with a blocked port while the diagnosis is withheld", () => {
 	const story = Story.swarm(1, 2);
 	const textOf = (isVeiled: boolean): string =>
-		JSON.stringify(raftText(raftView(veiledView(story.world.view, isVeiled), () => 'worker'), 'en'));
+		JSON.stringify(
+			raftText(
+				raftView(veiledView(story.world.view, isVeiled), () => 'worker'),
+				'en'
+			)
+		);
 	story.do('fault block wrk1 4789', 1);
 	expect(textOf(false)).toContain('port blocked');
 	expect(textOf(true)).not.toContain('port blocked');

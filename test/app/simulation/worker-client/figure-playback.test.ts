@@ -84,6 +84,20 @@ it('plays in real time, pauses, opens the moment that it shows, and is idle at t
 	expect([seen.ends.length, vi.getTimerCount()]).toEqual([1, 0]);
 });
 
+it("sends the followers' timers, although the figure stops the leader before its next heartbeat", async () => {
+	const figure = parseFigure(
+		'caption: Election.\ncluster: { managers: 3, workers: 0 }\nplay: "# fault power off mgr1"\nresult: Done',
+		'e'
+	);
+	await worker.begin(0, figure, {}, []);
+	const view = new ClusterView();
+	let batch;
+	while (!batch) batch = await worker.resume(0);
+	for (const event of batch.events) view.apply(event);
+	const followers = [...view.rafts.values()].filter(({ role }) => role === 'follower');
+	expect(followers.map(({ timerFrom, timerMs }) => timerFrom + timerMs - batch.now > 8000)).toEqual([true, true]);
+});
+
 it('gives the same result when a button is pressed early', async () => {
 	const watched = watch();
 	await vi.advanceTimersByTimeAsync(1000);

@@ -5,6 +5,7 @@
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 	import { ingressView, requestKey } from '../../../../core/view/ingress/ingress.ts';
 	import { visitorsSecond } from '../../../../core/view/requests/redraw-key.ts';
+	import { veiledView } from '../../../../core/view/perspectives/veiled-view.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import { provideLastAction } from '../rows/last-action.svelte.ts';
@@ -38,7 +39,8 @@
 	let view = $derived.by(() => {
 		void second;
 		const wanted = chosen?.when === when() ? chosen.key : undefined;
-		return ingressView(source.cluster, shapesOf(machines), wanted, { subject, isAsked, hidesDiagnosis });
+		const cluster = veiledView(source.cluster, isAsked || hidesDiagnosis);
+		return ingressView(cluster, shapesOf(machines), wanted, { subject, isAsked, hidesDiagnosis });
 	});
 	let moment = $derived.by(() => {
 		const last = still?.moments.at(-1)!.statement;

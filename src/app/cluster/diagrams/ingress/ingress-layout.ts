@@ -92,7 +92,11 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 		stages.flatMap(({ stops }) => stops.map(({ task, machine, name }) => task?.id ?? machine + name))
 	);
 	const small = smallTasks(frame, (spare - GAP.text) * (stages.length > 0 ? SMALL_SHARE : 1), {
-		isShown: ({ id, node, name }) => !drawn.has(id) && !drawn.has(node + name)
+		isShown: ({ id, node, name }) => !drawn.has(id) && !drawn.has(node + name),
+		subject: view.subject,
+		services: view.replicas.services,
+		// Servers with a public address have their labels among their notes.
+		...(Object.values(view.access).some(({ labels }) => labels.length > 0) && { forLabels: 0 })
 	});
 	if (small.width > 0) spare -= small.width + GAP.text;
 

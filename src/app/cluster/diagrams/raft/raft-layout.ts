@@ -80,7 +80,11 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 
 	const widths = WIDTHS.find(({ from }) => rowWidth >= from * (isCrowded ? 1.5 : 1))!;
 	const { timers: timerWidth, tasks: tasksRoom } = widths;
-	const tasks = smallTasks(frame, tasksRoom, { subject: options.subject, services: view.replicas.services, forLabels: widths.labels });
+	const tasks = smallTasks(frame, tasksRoom, {
+		subject: options.subject,
+		services: view.replicas.services,
+		forLabels: widths.labels
+	});
 	// The exchange keeps its place when tasks come and go.
 	const right = left + rowWidth - Math.max(tasksRoom, tasks.width) - 2;
 	const timerStretch = { x: left + frame.head.width + PAD, width: timerWidth };

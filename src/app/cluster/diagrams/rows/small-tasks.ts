@@ -66,7 +66,10 @@ export function smallTasks({ rows }: Frame, most: number, options: Options = {})
 
 /** Returns as many of a machine's labels as fit into its row. */
 const labelsIn = ({ node, height }: FrameRow, rules: readonly Rule[], width: number): string[] =>
-	node.labels.filter((text) => widthIn(text, LABEL) <= width).sort((a, b) => Number(readsLabel(rules, b)) - Number(readsLabel(rules, a))).slice(0, Math.floor(height / LABEL_LINE));
+	node.labels
+		.filter((text) => widthIn(text, LABEL) <= width)
+		.sort((a, b) => Number(readsLabel(rules, b)) - Number(readsLabel(rules, a)))
+		.slice(0, Math.floor(height / LABEL_LINE));
 
 interface Chip {
 	task: TaskMark;
