@@ -55,7 +55,6 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 	if (bridged.length > 0) tables.push({ ...texts.bridges, rows: bridged });
 	const sentences = [
 		view.isOld ? replicas.old : '',
-		view.lookup ? texts.lookup(view.lookup) : '',
 		texts.total(view.networks.length, view.seenBy),
 		...view.networks.flatMap((network) => {
 			const running = attachedTo(network).filter(({ isRunning }) => isRunning);
@@ -65,6 +64,7 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 				without.length > 0 ? texts.missingOn(network.name, without) : ''
 			];
 		}),
+		view.lookup ? texts.lookup(view.lookup) : '',
 		view.sides.length > 0 ? texts.split(view.sides) : '',
 		...groupByState(view.nodes.map(({ mark }) => mark)).map((marks) => machine.trouble(marks))
 	];
