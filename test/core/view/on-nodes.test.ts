@@ -130,11 +130,11 @@ test('a task without a digest is marked once the registry has another image unde
 	story.do(push('nginx'), 90).do(`docker service create -d --no-resolve-image --name web ${name}`);
 	expect(versions()).toEqual([]);
 	story.do(push('nginx:alpine'), 90);
-	expect(versions()).toEqual(['old v1']);
+	expect(versions()).toEqual(['old :v1']);
 	const images = imagesView(view);
 	expect(ageOfImage(images, images.registries[0]!.images[0]!)).toBe('new');
 	story.do(`docker service scale -d web=2`);
-	expect(versions()).toEqual(['old v1', 'new v1']);
+	expect(versions()).toEqual(['old :v1', 'new :v1']);
 });
 
 test('the registry shows when a tag no longer points to the image that a service is running', () => {

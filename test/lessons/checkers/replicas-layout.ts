@@ -10,6 +10,7 @@ import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import type { Moment } from '../../../src/core/view/moments/story.ts';
 import { relevantImages, withImages } from '../../../src/core/view/replicas/images.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
+import { NO_SUBJECT, subjectIn, type Subject } from '../../../src/core/view/subject.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { layoutProblems, momentProblems, placesIn } from '../../app/cluster/diagrams/replicas-problems.ts';
 import { byTier } from '../../tiers.ts';
@@ -47,9 +48,10 @@ export function checkReplicasStills(all: readonly Moment[], frames: readonly Clu
 		moment.diagram === 'replicas' ? { moment, view: replicasView(frames[i]!, shapeOf) } : []
 	);
 	if (own.length === 0) return [];
+	const subject = subjectIn(frames.at(-1)!, NO_SUBJECT);
 	return inAllForms(
 		byTier(['editor', 'phone'], ALL_SIZES),
-		(texts) => own.map(({ moment, view }) => sceneOf(view, { now: moment.at.t, texts, moment })),
+		(texts) => own.map(({ moment, view }) => sceneOf(view, { now: moment.at.t, texts, moment, subject })),
 		(layouts) => {
 			const places = new Map<string, string>();
 			return layouts.flatMap((layout, i) => [
@@ -66,13 +68,13 @@ export function checkReplicasStills(all: readonly Moment[], frames: readonly Clu
 }
 
 /** Checks that the images fit, that no row moves for them, and that each machine names one of those that it has. */
-function imageProblems(plain: ReplicasViewModel, cluster: ClusterView): string[] {
+function imageProblems(plain: ReplicasViewModel, cluster: ClusterView, subject: Subject): string[] {
 	const view = withImages(plain, cluster);
 	return LANGUAGES.flatMap((language) =>
 		(['stage', 'editor'] as const).flatMap((size) => {
 			const texts = CLUSTER_TEXTS[language];
 			const [width, height] = SIZES[size];
-			const scene = sceneOf(view, { now: view.now, texts });
+			const scene = sceneOf(view, { now: view.now, texts, subject });
 			const options = { width, height, texts, fills: true };
 			const layout = replicasLayout([scene], { ...options, images: imagePlacer(view.images!, texts) })(scene);
 			const { rows } = framesFor([view], options)(view);
@@ -107,16 +109,17 @@ export function replicasLayoutChecks(): Checker {
 		afterStep(index) {
 			const view = replicasView(world.view, shapeOf);
 			if (view.nodeRows.length === 0) return;
+			const subject = subjectIn(world.view, lesson.steps[index]!.subject ?? NO_SUBJECT);
 			const tooHigh = new Set<Size>();
 			const problems = inAllForms(
 				ALL_SIZES,
-				(texts) => [sceneOf(view, { now: world.sim.now, texts })],
+				(texts) => [sceneOf(view, { now: world.sim.now, texts, subject })],
 				([layout], size) => {
 					if (layout!.height > SIZES[size][1]) tooHigh.add(size);
 					return [];
 				}
 			);
-			if (lesson.steps[index]!.show?.includes('images')) problems.push(...imageProblems(view, world.view));
+			if (lesson.steps[index]!.show?.includes('images')) problems.push(...imageProblems(view, world.view, subject));
 			expect.soft(problems, `Replicas after ${lesson.steps[index]!.id}`).toEqual([]);
 			counts.steps++;
 			for (const size of tooHigh) counts[size]++;

@@ -18,7 +18,7 @@ export const images = {
 	label: (image: ImageName, where: string): string =>
 		`${where} has the image ${imageName(image)}, ${image.digest === '' ? "which hasn't been pushed" : `with digest ${shortDigest(image)}`}.`,
 	behind: ({ service, image }: RegistryMark['behind'][number]): string =>
-		`${service} is running @${shortDigest(image)}, not the registry's ${image.tag}.`,
+		`${service} is still running the old :${image.tag}.`,
 	needsLogin: 'needs a password',
 	/** Says if a service that uses a private registry carries its password. */
 	user: (service: string, hasLogin: boolean): string => `${service} ${hasLogin ? 'has the' : 'has no'} password`,

@@ -60,12 +60,13 @@ export const replicas = {
 	rule,
 	rulesSentence: ({ name, rules }: ServiceBand): string => `Rules for ${name}: ${rules.map(rule).join(', ')}.`,
 	pending: (tasks: number): string => `${tasks} pending`,
+	countPending: ({ running, wanted }: ServiceBand): string => `${running} of ${wanted}, pending`,
 	/** Follows the count of a service that has old copies. */
 	oldCopies: (tasks: number): string => `and ${count(tasks, 'old copy', 'old copies')}`,
 	twiceSentence: ({ name, node }: TaskMark): string =>
 		`${name} is running twice: an old copy is still running on ${node}, which the managers can't reach.`,
 	/** Returns a task's version label, or which of a tag's images it has. */
-	version: ({ version, imageAge, image }: TaskMark): string => (imageAge ? `${imageAge} ${tagOf(image)}` : version),
+	version: ({ version, imageAge, image }: TaskMark): string => (imageAge ? `${imageAge} :${tagOf(image)}` : version),
 	verdict,
 	chosen,
 	refusedFor: (task: string, reason: string): string => `not for ${task}: ${reason}`,

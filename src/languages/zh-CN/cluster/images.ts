@@ -15,7 +15,7 @@ export const images: ClusterTexts['images'] = {
 	where: ({ name, machine }: RegistryMark): string => (machine === '' ? name : `${machine} 上的 ${name}`),
 	label: (image: ImageName, where: string): string =>
 		`${where} 有镜像 ${imageName(image)}，${image.digest === '' ? '还没有推送' : `摘要是 ${shortDigest(image)}`}。`,
-	behind: ({ service, image }) => `${service} 运行的是 @${shortDigest(image)}，不是仓库里的 ${image.tag}。`,
+	behind: ({ service, image }) => `${service} 运行的仍是旧版 :${image.tag}。`,
 	needsLogin: '需要密码',
 	user: (service, hasLogin) => `服务 ${service} ${hasLogin ? '带有密码' : '没有密码'}`,
 	login: ({ registry, service }: LoginMark): string[] =>

@@ -50,16 +50,17 @@ export const replicas: ClusterTexts['replicas'] = {
 	rule,
 	rulesSentence: ({ name, rules }) => `服务 ${name} 的规则：${rules.map(rule).join('，')}。`,
 	pending: (tasks) => `${tasks} 个任务等待中`,
+	countPending: ({ running, wanted }) => `${running}/${wanted}，等待中`,
 	oldCopies: (tasks) => `另有 ${tasks} 个旧副本`,
 	twiceSentence: ({ name, node }) => `${name} 同时运行着两份：管理节点联系不上 ${node}，那里的旧副本仍在运行。`,
 	version: ({ version, imageAge, image }) =>
-		imageAge ? `${imageAge === 'old' ? '旧' : '新'}的 ${tagOf(image)}` : version,
+		imageAge ? `${imageAge === 'old' ? '旧' : '新'}版 :${tagOf(image)}` : version,
 	verdict,
 	chosen,
 	refusedFor: (task, reason) => `${task} 不能放在这里：${reason}`,
 	goesTo: (node) => `分配给 ${node}`,
 	tagged: (tasks, tag) => `${listSome(tasks).trimEnd()}：${tag}`,
-	downIn: (ms) => [`没有心跳，${lasting(ms)}后标记为 Down`, `${lasting(ms)}后标记为 Down`, `${lasting(ms)}后下线`],
+	downIn: (ms) => [`没有心跳，${lasting(ms)}后标记为 Down`, `${lasting(ms)}后标记为 Down`, `${lasting(ms)}后算下线`],
 	nextIn: (ms) => [`${lasting(ms)}后轮到下一批`, `${lasting(ms)}后继续`, lasting(ms)],
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>

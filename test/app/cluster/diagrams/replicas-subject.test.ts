@@ -88,6 +88,7 @@ it('marks the old copy of a task that runs twice, until it has stopped', () => {
 	const old = tasksIn(layout).filter(({ task }) => taskStyle(task) === 'old');
 	expect(old.map(({ task }) => task.node)).toEqual([node]);
 	expect(said(old)).toContain('old copy');
+	expect(wordsIn(layoutOf(story, about('billing'), 390, 180))).toContain('old copy');
 	expect(said(layout.panel.services)).toContain('and 1 old copy');
 	expect(textOf(story, {})).toContain('billing.1 is running twice');
 	expect(wordsIn(layoutOf(story.do('fault heal', 60)))).not.toContain('copy');
@@ -114,6 +115,14 @@ it("doesn't call a volume new when a pinned task only comes back to it", () => {
 it('says that a count is from the last report while there is no leader', () => {
 	const story = Story.swarm(2, 1).do(create('web', '--constraint node.role==worker')).do('fault power off mgr2');
 	expect(wordsIn(layoutOf(story))).toContain('at the last report');
+});
+
+it("doesn't list a service under the stack before it", () => {
+	const file = 'services: {web: {image: nginx}}';
+	const story = Story.swarm(1, 0).do(`echo '${file}' | docker stack deploy -d -c - shop`).do(create('pr-1'));
+	const { panel } = layoutOf(story);
+	const above = panel.labels.filter(({ y }) => y < panel.services.at(-1)!.y).map(({ text }) => text);
+	expect(above.slice(-2)).toEqual(['Stack shop', 'Not in a stack']);
 });
 
 it('says that no CPU is left, instead of "only 0"', () => {

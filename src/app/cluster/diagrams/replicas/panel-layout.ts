@@ -62,7 +62,8 @@ const DETAILS: readonly Detail[] = [
 	{ cells: 'below', hasNotes: true, ruled: Infinity, line: 18, gap: 10, tasks: 1 },
 	{ cells: 'below', hasNotes: true, ruled: 9, line: 18, gap: 6, tasks: 2 },
 	{ cells: 'beside', hasNotes: true, ruled: 9, line: 16, gap: 4, tasks: 2 },
-	{ cells: 'beside', hasNotes: true, ruled: 1, line: 16, gap: 2, tasks: 3 },
+	{ cells: 'beside', hasNotes: true, ruled: 9, line: 15, gap: 1, tasks: 3 },
+	{ cells: 'beside', hasNotes: true, ruled: 1, line: 15, gap: 1, tasks: 3 },
 	{ cells: 'beside', hasNotes: false, ruled: 1, line: 15, gap: 1, tasks: 3 },
 	{ cells: 'beside', hasNotes: false, ruled: 1, line: 14, gap: 0, tasks: 5 },
 	{ cells: 'beside', hasNotes: false, ruled: 0, line: 14, gap: 0, tasks: 5 },
@@ -279,7 +280,13 @@ function summary(
 	const tone = isSmall ? 'quiet' : 'ink';
 	const spelledOut = detail.cells === 'below' && band.mode === 'replicated' ? [t.run(band)] : [];
 	const doubt = isDoubtful(band, scene) && !detail.hasNotes ? '?' : '';
-	const counts = [...spelledOut, ...t.counts(band)]
+	// A small card has no line of its own for the word.
+	const isUnsaid =
+		isSmall &&
+		scene.waiting.some(
+			({ task, words }) => task.service === band.name && task.state === 'pending' && words.length === 0
+		);
+	const counts = [...(isUnsaid ? [t.countPending(band)] : spelledOut), ...t.counts(band)]
 		.slice(lines.width < LONG_COUNTS_FROM ? -1 : 0)
 		.map((one) => one + doubt);
 	const count = counts.find((one) => widthIn(name, nameFont) + 4 + widthIn(one, countFont) <= room) ?? counts.at(-1)!;
@@ -335,7 +342,7 @@ function summary(
 	for (const rule of detail.hasRules ? band.rules : [])
 		lines.add(t.rule(rule), sans(detail.ruled === Infinity ? 12 : 11), 'ink', {
 			indent: SWATCH,
-			height: detail.hasNotes ? NOTE_LINE + 2 : NOTE_LINE
+			height: detail.gap > 1 ? NOTE_LINE + 2 : NOTE_LINE
 		});
 
 	if (band.update && detail.hasNotes) {

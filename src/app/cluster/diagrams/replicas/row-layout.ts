@@ -76,8 +76,10 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 	const { width = 0, height: rowHeight = 0 } = first ?? {};
 	const hasDetails = width >= WIDTH_FOR_DETAILS && density.label !== 'none';
 	const mostLines = Math.max(1, Math.floor((rowHeight - 2) / LINE));
-	const isSaid = ({ subtitles, node }: RowScene): boolean =>
-		fittingSubtitle(subtitles, node.mark.machine, head, rowHeight) === subtitles[0];
+	function isSaid({ subtitles, node }: RowScene): boolean {
+		const drawn = fittingSubtitle(subtitles, node.mark.machine, head, rowHeight);
+		return drawn === subtitles[0] || drawn?.isFault === true;
+	}
 
 	const labelsX = head.width + PAD;
 	const resource = all.find(({ node }) => node.reservations)?.node.reservations!.resource;
@@ -127,7 +129,7 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 		function contentOf(terseness: number, chips: Chip[] = []): Content {
 			const itemsOf = ({ tasks, node }: RowScene): [TaskItem[], VolumeItem[]] => [
 				tasks.map((task) => {
-					const hasWords = terseness < 2 || task.emphasis === 'subject';
+					const hasWords = terseness < 2 || task.emphasis === 'subject' || task.task.copy === 'old';
 					return taskItem(hasWords ? task : { ...task, words: [] }, density, room, terseness === 0);
 				}),
 				node.volumes.map((volume) =>

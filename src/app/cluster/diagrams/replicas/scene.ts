@@ -110,7 +110,7 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 	const featured = subject.services.flatMap((service) => view.services.filter(({ name }) => name === service));
 	const rules = featured.flatMap((band) => band.rules);
 	const sizeOf = ({ isPlain, service }: TaskMark): Size =>
-		isPlain || featured.length === 0 ? 'usual' : isAside(subject, service) ? 'small' : 'large';
+		isPlain || subject.services.length === 0 ? 'usual' : isAside(subject, service) ? 'small' : 'large';
 	const crowds = groupBy(view.waiting, ({ service }) => service);
 	const named = moment?.tasks ?? [];
 	const all = [...view.waiting, ...view.nodeRows.flatMap(({ tasks }) => tasks)];

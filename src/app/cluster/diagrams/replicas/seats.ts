@@ -73,7 +73,11 @@ export function taskItem(
 	const fits = (width: number): boolean => width + INSET.right <= most;
 	const names = [...(isBrief && task.slot > 0 ? [] : [task.shortName]), ...(task.slot > 0 ? [String(task.slot)] : [])];
 	const left = isBrief ? INSET.left - 2 : INSET.left;
-	const name = names.find((one) => fits(left + widthIn(one, mono(px))));
+	const fitting = (beside: number): string | undefined =>
+		names.find((one) => fits(left + widthIn(one, mono(px)) + beside));
+	// An old copy gives up its service's name before the words that say what it is.
+	const word = task.copy === 'old' ? words.at(-1) : undefined;
+	const name = (word ? fitting(INSET.between + widthIn(word, sans(11, 600))) : undefined) ?? fitting(0);
 	if (name === undefined) return cell;
 
 	const labels = [labelAt(name, left, height / 2, mono(px), 'inherit')];
@@ -94,7 +98,7 @@ export function taskItem(
 	const hasIcon = (hasFailed || isOver || (task.health !== '' && !isBrief)) && fits(end + ICON + 4);
 	const iconX = hasIcon ? end + 4 + ICON / 2 : undefined;
 	if (hasIcon) end += ICON + 3;
-	if (!isBrief || emphasis === 'subject')
+	if (!isBrief || emphasis === 'subject' || word)
 		append(isBrief ? words.slice(-1) : words, sans(11, task.copy ? 600 : 500), hasFailed ? 'bad' : 'inherit');
 	return { ...item, width: end + (isBrief ? INSET.right - 2 : INSET.right), labels, iconX };
 }
