@@ -3,7 +3,7 @@ import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
 import { groupBy } from '../group-by.ts';
 import { isEnded } from '../task-states.ts';
-import { imageName, shortDigest, taskOfContainer } from '../text/names.ts';
+import { imageName, taskOfContainer } from '../text/names.ts';
 import { runningContainers } from '../running.ts';
 import type { ReplicasViewModel } from './replicas.ts';
 

@@ -27,7 +27,7 @@ export function rulesOf({ settings, ports }: ServiceSummary): Rule[] {
 }
 
 function constraintRule(constraint: string): Rule {
-	const [, key = constraint, operator, value = ''] = /^(.*?)(==|!=)(.*)$/.exec(constraint) ?? [];
+	const [, key = constraint, operator, value = ''] = /^([^=!]*)(==|!=)(.*)$/.exec(constraint) ?? [];
 	const isEqual = operator !== '!=';
 	const [field, role] = [key.toLowerCase(), value.toLowerCase()];
 	if (field === 'node.role' && (role === 'manager' || role === 'worker'))
