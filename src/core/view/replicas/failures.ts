@@ -44,8 +44,10 @@ export function currentFailures(
 	return [...failed].filter((task) => {
 		if (isGivenUp(task, service, view)) return false;
 		const failure = { t: task.stateAt, seq: view.seqOf(`task ${task.id}`) ?? Infinity };
-		const isRecent = standingOf(failure, view, view.now, { holds: view.now - task.stateAt <= STAYS_MS }) !== 'over';
-		if (templateKey(task) !== wanted) return isRecent && templateKey(task) === rolledBack;
+		const holds = view.now - task.stateAt <= STAYS_MS;
+		const isRecent = (isProblem: boolean): boolean =>
+			standingOf(failure, view, view.now, { holds, isProblem }) !== 'over';
+		if (templateKey(task) !== wanted) return isRecent(false) && templateKey(task) === rolledBack;
 		if (lastOther && lastOther.createdAt > task.stateAt) return false;
 		const later = slots
 			.get(slotOf(task))!
@@ -56,6 +58,7 @@ export function currentFailures(
 			);
 		if (later.some(({ state, stateAt }) => state !== 'failed' && state !== 'rejected' && stateAt < task.stateAt))
 			return false;
-		return later.length === 0 || (isRecent && later.every(({ nodeId }) => nodeId !== task.nodeId));
+		const keepsFailing = later.every((other) => failed.has(other));
+		return later.length === 0 || (isRecent(keepsFailing) && later.every(({ nodeId }) => nodeId !== task.nodeId));
 	});
 }
