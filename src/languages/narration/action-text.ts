@@ -20,10 +20,11 @@ export function actionWordings(action: LastAction, now: number, language: Langua
 		return [...(hidesWhy ? [] : [t.awaitsLeader(action.machine)]), t.waits(action.machine)].map((text) =>
 			t.dated(age, text)
 		);
-	// A request's outcome is for Ingress to draw, because it changes, and has a reason that may be withheld.
 	const textOf = (deed: Deed): string => {
-		if (deed.type === 'net.firewall') return CLUSTER_TEXTS[language].ingress.access.changed(deed.where);
-		return deed.type === 'journey' ? t.sent(summarizeRequest(deed).address) : explain(deed, language);
+		// A request's outcome is for Ingress to draw, because it changes, and has a reason that may be withheld.
+		if (deed.type === 'journey') return t.sent(summarizeRequest(deed).address);
+		if (deed.type !== 'engine.swarm' || deed.back || deed.created) return explain(deed, language);
+		return (deed.state === 'active' ? t.joined : t.left)(deed.where);
 	};
 	const all = [...new Set(action.deeds.toSorted((a, b) => rankOf(a) - rankOf(b)).map(textOf))];
 	const wordings = all.length > 1 ? [...(all.length <= 3 ? [all.join(t.and)] : []), t.more(all[0]!)] : all;

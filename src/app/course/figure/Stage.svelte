@@ -20,6 +20,8 @@
 	let { player, still, fills = false }: Props = $props();
 	/** The layout width on a slide, in pixels. A narrow layout can be enlarged more. */
 	const SLIDE_WIDTH = 680;
+	/** The blank space below a diagram, in pixels. It's cut off before the diagram shrinks. */
+	const BLANK = 10;
 	const stage = new Size();
 	const drawn = new Size();
 	/** The diagram's layout width in pixels, before scaling. */
@@ -35,7 +37,7 @@
 	});
 	let mayGrow = $derived(!fills && (player.hasInteracted || !still));
 	let zoom = $derived(stage.width / width);
-	let needed = $derived(player.isAtEnd ? drawn.height : tallest.height);
+	let needed = $derived((player.isAtEnd ? drawn.height : tallest.height) - (fills ? 0 : BLANK));
 	let scale = $derived(mayGrow || needed <= 0 ? zoom : Math.min(zoom, stage.height / needed));
 </script>
 

@@ -15,6 +15,7 @@ export type Deed = Extract<
 			| 'container'
 			| 'journey'
 			| 'visitors'
+			| 'engine.swarm'
 			| 'net.firewall';
 	}
 >;
@@ -64,7 +65,10 @@ export function reduceActions(view: ClusterView, event: SeenEvent): void {
 }
 
 /** Returns the action that an event is a deed of, if any. */
-function originOf(event: SeenEvent, { commands, action }: ClusterView): { seq: number; t: number } | undefined {
+function originOf(
+	event: SeenEvent,
+	{ commands, action, machines }: ClusterView
+): { seq: number; t: number } | undefined {
 	const running = (fits: (command: CommandView) => boolean): { seq: number; t: number } | undefined => {
 		const command = commands.findLast((one) => one.code === undefined && fits(one));
 		return command && { seq: command.seq, t: command.at };
@@ -77,6 +81,11 @@ function originOf(event: SeenEvent, { commands, action }: ClusterView): { seq: n
 		case 'node.spec':
 		case 'object.change':
 			return running(({ hasWritten }) => hasWritten === true);
+		case 'engine.swarm':
+			if (event.state !== 'active' && (event.state !== 'inactive' || event.nodeId !== '')) return undefined;
+			// Only a machine's own command makes it join or leave.
+			if (machines.get(event.where)?.swarm === event.state) return undefined;
+			return running(({ hasWritten, machine }) => hasWritten === true && machine === event.where);
 		case 'container': {
 			if (event.taskId === '' || (event.state !== 'exited' && event.state !== 'paused')) return undefined;
 			const command = running((one) => one.hasWritten === true && !one.hasEntered && one.machine === event.where);
@@ -123,6 +132,7 @@ function subjectOfDeed(deed: Deed, view: ClusterView): Partial<Subject> {
 		case 'net.firewall':
 			return { machines: [deed.where] };
 		case 'object.change':
+		case 'engine.swarm':
 			return {};
 	}
 }

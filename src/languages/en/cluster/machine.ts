@@ -26,6 +26,8 @@ export const machine = {
 		and: '. ',
 		more: (text: string): string => `${text}, and more`,
 		sent: (address: string): string => `You sent a request to ${address}`,
+		joined: (name: string): string => `${name} joined the swarm`,
+		left: (name: string): string => `${name} left the swarm`,
 		waits: (name: string): string => `Your command on ${name} is still waiting`,
 		awaitsLeader: (name: string): string => `You ran a command on ${name}, and it's still waiting for a leader`
 	},

@@ -17,6 +17,8 @@ export const machine: ClusterTexts['machine'] = {
 		and: '；',
 		more: (text) => `${text}，还有其他操作`,
 		sent: (address) => `你向 ${address} 发送了请求`,
+		joined: (name) => `${name} 加入了集群`,
+		left: (name) => `${name} 离开了集群`,
 		waits: (name) => `你在 ${name} 上执行的命令还在等待`,
 		awaitsLeader: (name) => `你在 ${name} 上执行了命令，它还在等待领导者`
 	},

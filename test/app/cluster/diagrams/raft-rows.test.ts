@@ -8,6 +8,7 @@ import {
 } from '../../../../src/app/cluster/diagrams/raft/raft-layout.ts';
 import { rowOf } from '../../../../src/app/cluster/diagrams/rows/frame.ts';
 import { subtitlesOf } from '../../../../src/app/cluster/diagrams/rows/row-head.ts';
+import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { lastActionIn } from '../../../../src/core/view/last-action.ts';
 import { veiledView } from '../../../../src/core/view/perspectives/veiled-view.ts';
 import { raftView, type RaftViewModel } from '../../../../src/core/view/raft/raft.ts';
@@ -52,6 +53,25 @@ describe('the last action', () => {
 		);
 		expect(said(story.do('fault partition mgr3').do('fault heal', 1))).toBe('Just now: You repaired the network');
 		expect(placesOf()).toEqual(before);
+	});
+
+	it('is a machine leaving or joining', () => {
+		const story = Story.swarm(1, 2).do('docker service create -d --name web nginx');
+		expect(said(story.do('wrk2$ docker swarm leave', 15))).toMatch(/^10 seconds ago: wrk2 left/);
+		expect(said(story.do('wrk2$ docker swarm join --token {{worker-token}} mgr1:2377', 5))).toMatch(
+			/^Just now: wrk2 joined/
+		);
+	});
+
+	it.each(['fault power off wrk1', 'docker service create -d --name web nginx'])("is never a setup's `%s`", (line) => {
+		const { sim } = Story.swarm(1, 1).do(line).world;
+		const isNamed = (isSetup: boolean): boolean => {
+			const view = new ClusterView();
+			for (const event of sim.trace.retained)
+				view.apply(isSetup && ['command', 'fault'].includes(event.type) ? { ...event, isHistory: true } : event);
+			return lastActionIn(view, sim.now) !== undefined;
+		};
+		expect([isNamed(false), isNamed(true)]).toEqual([true, false]);
 	});
 
 	it('is a command that hangs without a quorum', () => {
