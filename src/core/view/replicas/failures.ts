@@ -58,7 +58,7 @@ export function currentFailures(
 			);
 		if (later.some(({ state, stateAt }) => state !== 'failed' && state !== 'rejected' && stateAt < task.stateAt))
 			return false;
-		const keepsFailing = later.every((other) => failed.has(other));
-		return later.length === 0 || (isRecent(keepsFailing) && later.every(({ nodeId }) => nodeId !== task.nodeId));
+		const neverStarts = later.every((other) => failed.has(other) && other.containerId === '');
+		return later.length === 0 || (isRecent(neverStarts) && later.every(({ nodeId }) => nodeId !== task.nodeId));
 	});
 }
