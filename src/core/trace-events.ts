@@ -502,6 +502,8 @@ export type LifecycleDetail =
 	| { what: 'programs'; where: string; id: number; programs: RunningProgram[] }
 	/** A site's first visitor has begun to wait for an answer, or the last one has stopped waiting. */
 	| { what: 'hanging'; site: string; isHanging: boolean }
+	/** A container's addresses have changed. They're in the order of its interfaces, from eth0. */
+	| { what: 'interfaces'; where: string; id: string; addresses: string[] }
 	/** Progress of a task. 'routed' means that it was added to its service's DNS records and load balancer. */
 	| { what: 'pulling' | 'pulled' | 'routed' | 'unrouted'; taskId: string }
 	/** The number of ports that a container listens on has changed. */

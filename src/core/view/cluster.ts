@@ -134,6 +134,10 @@ export class ClusterView {
 		if (this.rollouts) reduceRollouts(this.rollouts, event, this);
 		if (event.type === 'life') {
 			if (event.what === 'turn') this.machine(event.where).turns.set(event.port, event.next);
+			if (event.what === 'interfaces') {
+				const container = this.machine(event.where).containers.get(event.id);
+				if (container) container.addresses = event.addresses;
+			}
 			if (event.what === 'hanging') {
 				const site = this.visitors.get(event.site);
 				if (site) site.isHanging = event.isHanging;

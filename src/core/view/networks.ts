@@ -86,6 +86,8 @@ export interface Attached {
 	id: string;
 	name: string;
 	address: string;
+	/** The container's interface that has the address, such as 'eth0', if that's known. */
+	card?: string;
 	node: string;
 	/** The task, or undefined for a standalone container. */
 	task: TaskMark | undefined;
@@ -145,7 +147,10 @@ function networkOf(
 ): Omit<NetworkMark, 'isListed' | 'isUnchecked'> {
 	const { id, name, subnet, ingress, attachable, internal, encrypted } = network;
 	const attached = Object.fromEntries(
-		nodes.map((node) => [node.key, [...tasksOn(store, id, node), ...containersOn(view, connected, id, node)]])
+		nodes.map((node) => [
+			node.key,
+			[...tasksOn(store, id, node), ...containersOn(view, connected, id, node)].map((one) => withCard(one, view))
+		])
 	);
 	const all = Object.values(attached).flat();
 	const services = [...store.services.values()]
@@ -211,7 +216,11 @@ function bridgesOf(view: ClusterView, nodes: readonly NodeRow[]): BridgeMark[] {
 		return runningContainers(machine).flatMap(({ id, name, taskId, bridges = [] }) => {
 			const task = tasks.find((one) => one.id === taskId);
 			const own = { id: task?.id ?? id, name: task?.name ?? withoutId(name), node: mark.machine, task, seq: task?.seq };
-			return bridges.map(({ address, ...bridge }) => ({ ...bridge, key, one: { ...own, address, isRunning: true } }));
+			return bridges.map(({ address, ...bridge }) => ({
+				...bridge,
+				key,
+				one: withCard({ ...own, address, isRunning: true }, view)
+			}));
 		});
 	});
 	return [...groupBy(all, ({ network }) => network)]
@@ -223,6 +232,13 @@ function bridgesOf(view: ClusterView, nodes: readonly NodeRow[]): BridgeMark[] {
 				[...groupBy(same, ({ key }) => key)].map(([key, here]) => [key, here.map(({ one }) => one)])
 			)
 		}));
+}
+
+function withCard(one: Attached, view: ClusterView): Attached {
+	const machine = view.machines.get(one.node);
+	const container = machine && runningContainers(machine).find(({ id, taskId }) => id === one.id || taskId === one.id);
+	const index = container?.addresses?.indexOf(one.address) ?? -1;
+	return index < 0 ? one : { ...one, card: `eth${index}` };
 }
 
 function serviceOn(

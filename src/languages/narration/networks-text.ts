@@ -40,15 +40,15 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 	const addresses = view.networks.flatMap((network) =>
 		attachedTo(network).map((one) => ({
 			key: `${network.id} ${one.id}`,
-			cells: [one.name, network.name, one.address, one.node, stateOf(one, language)],
+			cells: [one.name, network.name, one.address, one.node, stateOf(one, language), one.card ?? ''],
 			seq: one.seq
 		}))
 	);
 	if (addresses.length > 0) tables.push({ ...texts.addresses, rows: addresses });
 	const bridged = view.bridges.flatMap((bridge) =>
-		attachedTo(bridge).map(({ id, name, address, node, seq }) => ({
+		attachedTo(bridge).map(({ id, name, address, node, card = '', seq }) => ({
 			key: `${bridge.name} ${id}`,
-			cells: [name, bridge.name, address, node],
+			cells: [name, bridge.name, address, node, card],
 			seq
 		}))
 	);

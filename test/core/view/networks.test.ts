@@ -30,6 +30,17 @@ const shop = Story.swarm(3, 2)
 	.do('docker service create -d --name web -p 8080:80 --network shop nginx:alpine');
 
 describe('the networks of a swarm', () => {
+	it("names a container's interfaces as the container does", () => {
+		const story = Story.swarm(1, 0).do('docker network create -d overlay shop', 5);
+		story.do('docker service create -d --name web -p 8080:80 --network shop nginx:alpine');
+		const { networks, bridges } = view(story);
+		const shown = [...networks, ...bridges].flatMap(attachedTo).map(({ card, address }) => `${card} ${address}`);
+		const output = printed(story, 'mgr1', 'docker exec $(docker ps -q) ip -o -4 addr');
+		const listed = [...output.matchAll(/(eth\d) +inet ([\d.]+)/g)].map(([, card, address]) => `${card} ${address}`);
+		expect(listed).toHaveLength(3);
+		expect(shown.sort()).toEqual(listed);
+	});
+
 	it('has only the ingress network at first, and nothing without a swarm', () => {
 		const fresh = view(Story.swarm(1, 1).do('true'));
 		expect(fresh.networks.map(({ name, subnet, services }) => [name, subnet, services])).toEqual([

@@ -214,6 +214,7 @@ export class ContainerNetworking {
 		config.endpoint = this.networks.join(network, record.id, record.name, config.attachment?.address ?? config.address);
 		config.networkId = network.id;
 		if (config.endpoint.address !== '') instance.addAddress(config.endpoint.address, attachmentTo(network));
+		this.traceInterfaces(record, instance);
 		this.context.events.emit('network', 'connect', network.id, {
 			container: record.id,
 			name: network.name,
@@ -228,12 +229,20 @@ export class ContainerNetworking {
 		const network = this.networks.ensureGatewayBridge();
 		const { address } = this.networks.join(network, record.id, `gateway_${record.id.slice(0, 12)}`);
 		instance.addAddress(address, attachmentTo(network));
+		this.traceInterfaces(record, instance);
+	}
+
+	private traceInterfaces({ id }: ContainerRecord, instance: ContainerInstance): void {
+		const { sim, where } = this.context;
+		sim.trace.emit({ type: 'life', what: 'interfaces', where, id, addresses: instance.addressList() });
 	}
 
 	private detach(record: ContainerRecord, config: EndpointConfig): void {
 		const network = this.networkOf(config);
 		if (!config.endpoint || !network) return;
-		this.containers.instanceOf(record)?.removeAddress(config.endpoint.address);
+		const instance = this.containers.instanceOf(record);
+		instance?.removeAddress(config.endpoint.address);
+		if (instance) this.traceInterfaces(record, instance);
 		this.networks.leave(network, record.id);
 		delete config.endpoint;
 		this.context.events.emit('network', 'disconnect', network.id, {

@@ -44,6 +44,8 @@ export interface ContainerView {
 	digest?: string | undefined;
 	/** The container's addresses on its machine's bridge networks. */
 	bridges?: readonly { network: string; subnet: string; address: string }[];
+	/** The addresses of the container's interfaces, from eth0. */
+	addresses?: readonly string[];
 	/** The latest health status, or undefined if the container has no health check. */
 	health?: Health;
 }

@@ -212,7 +212,8 @@ function begin(rollouts: Rollouts, { task, t }: EventOf<'task.state'>, cluster: 
 
 function reduceLifecycleEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
 	const { t } = event;
-	if (event.what === 'turn' || event.what === 'programs' || event.what === 'hanging') return;
+	if (event.what === 'turn' || event.what === 'programs' || event.what === 'hanging' || event.what === 'interfaces')
+		return;
 	if ('taskId' in event || 'container' in event) {
 		const history = rollouts.lives.get('taskId' in event ? event.taskId : event.container);
 		if (history) reduceDetail(history, event, t);

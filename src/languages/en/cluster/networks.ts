@@ -51,6 +51,6 @@ export const networks: NetworksTexts = {
 		`${name} on ${node}, ${list(connections.map(({ network, address }) => `${address} on ${network}`))}, ${state}`,
 	networks: { caption: 'Overlay networks', head: ['Network', 'Subnet', 'Options', 'Services'] },
 	services: { caption: 'Services', head: ['Service', 'Network', 'Virtual IP', 'DNS names'] },
-	addresses: { caption: 'Tasks and containers', head: ['Name', 'Network', 'Address', 'Node', 'State'] },
-	bridges: { caption: 'Networks within each machine', head: ['Name', 'Network', 'Address', 'Node'] }
+	addresses: { caption: 'Tasks and containers', head: ['Name', 'Network', 'Address', 'Node', 'State', 'Interface'] },
+	bridges: { caption: 'Networks within each machine', head: ['Name', 'Network', 'Address', 'Node', 'Interface'] }
 };

@@ -43,6 +43,6 @@ export const networks: NetworksTexts = {
 		`${node} 上的 ${name}，${connections.map(({ network, address }) => `在 ${network} 中的地址是 ${address}，`).join('')}${state}`,
 	networks: { caption: '覆盖网络', head: ['网络', '子网', '选项', '服务'] },
 	services: { caption: '服务', head: ['服务', '网络', '虚拟 IP', 'DNS 名称'] },
-	addresses: { caption: '任务和容器', head: ['名称', '网络', '地址', '节点', '状态'] },
-	bridges: { caption: '各台机器内部的网络', head: ['名称', '网络', '地址', '节点'] }
+	addresses: { caption: '任务和容器', head: ['名称', '网络', '地址', '节点', '状态', '网卡'] },
+	bridges: { caption: '各台机器内部的网络', head: ['名称', '网络', '地址', '节点', '网卡'] }
 };

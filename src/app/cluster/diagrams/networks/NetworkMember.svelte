@@ -11,16 +11,18 @@
 		networks: readonly Network[];
 		/** True to name the network beside each address. */
 		isNamed: boolean;
+		/** True to name the container's interface beside each address. */
+		hasCards: boolean;
 		/** The addresses that the last lookup has found. */
 		found: readonly string[];
 		language: Language;
 	}
 
-	let { member, networks, isNamed, found, language }: Props = $props();
+	let { member, networks, isNamed, hasCards, found, language }: Props = $props();
 	let texts = $derived(CLUSTER_TEXTS[language].networks);
 	let state = $derived(stateOf(member, language));
 	let connections = $derived(
-		member.connections.map(({ network, address }) => ({ network: networks[network]!.name, address }))
+		member.connections.map(({ network, ...rest }) => ({ network: networks[network]!.name, ...rest }))
 	);
 </script>
 
@@ -40,9 +42,10 @@
 		{#if !member.task}<small>{texts.container}</small>{/if}
 		{#if !member.isRunning}<small>{state}</small>{/if}
 	</p>
-	{#each connections as { network, address }, i (i)}
+	{#each connections as { network, address, card }, i (i)}
 		<p class="address" style:line-height="{WIRING.address}px" data-address={address} data-of={network}>
-			<span class:found={found.includes(address)}>{address}</span>{#if isNamed}<small>{network}</small>{/if}
+			<span class:found={found.includes(address)}>{address}</span>{#if card && hasCards}<small>{card}</small
+				>{/if}{#if isNamed}<small>{network}</small>{/if}
 		</p>
 	{/each}
 </div>

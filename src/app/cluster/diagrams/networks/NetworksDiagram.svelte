@@ -30,6 +30,8 @@
 	const MAX_ROWS = 12;
 	/** The width per node, in px, from which a box has room to name the network beside each address. */
 	const NAMED_WIDTH = 290;
+	/** The same for the interface's name alone. */
+	const CARDS_WIDTH = 200;
 
 	let texts = $derived(CLUSTER_TEXTS[language].networks);
 	let machineTexts = $derived(CLUSTER_TEXTS[language].machine);
@@ -52,6 +54,7 @@
 		space.isStage && !inRows && view.sides.length === 0 ? networksZoom(nodes, networks.length, listLines, space) : 1
 	);
 	let isNamed = $derived(inRows || space.width / zoom / nodes.length >= NAMED_WIDTH);
+	let hasCards = $derived(inRows || space.width / zoom / nodes.length >= CARDS_WIDTH);
 
 	const lacking = ({ isListed }: NetworkMark): string[] =>
 		view.nodes.filter(({ key }) => isListed[key] === false).map(({ mark }) => mark.machine);
@@ -61,6 +64,7 @@
 		{member}
 		{networks}
 		{isNamed}
+		{hasCards}
 		found={view.lookup?.addresses ?? []}
 		{language}
 	/>{/snippet}

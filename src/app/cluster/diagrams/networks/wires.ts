@@ -4,9 +4,9 @@ import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/
 export type Network = Pick<NetworkMark, 'name' | 'attached'> & Partial<Pick<NetworkMark, 'isListed' | 'isIngress'>>;
 
 /** A task or a standalone container, with all of its connections. */
-export interface Member extends Omit<Attached, 'address'> {
+export interface Member extends Omit<Attached, 'address' | 'card'> {
 	/** `network` is an index into the drawn networks. */
-	connections: { network: number; address: string }[];
+	connections: { network: number; address: string; card: string | undefined }[];
 }
 
 /** What is drawn for one node. */
@@ -24,9 +24,9 @@ const MAX_MEMBERS = 6;
 export function wiringOf(networks: readonly Network[], node: string): NodeWiring {
 	const all = new Map<string, Member>();
 	for (const [network, { attached }] of networks.entries()) {
-		for (const { address, ...one } of attached[node] ?? []) {
+		for (const { address, card, ...one } of attached[node] ?? []) {
 			if (!all.has(one.id)) all.set(one.id, { ...one, connections: [] });
-			all.get(one.id)!.connections.push({ network, address });
+			all.get(one.id)!.connections.push({ network, address, card });
 		}
 	}
 	const members = [...all.values()].slice(0, MAX_MEMBERS);
