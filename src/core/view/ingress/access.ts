@@ -85,7 +85,10 @@ export function accessOf(
 			const here = ports
 				.filter(({ published }) => isFiltering && (published?.boundTo ?? own) === own)
 				.filter((one) => !isBypassHidden || !one.published?.bypasses || one[side]);
-			const [open, closed] = [portNames(here, (one) => !one[side]), portNames(here, (one) => Boolean(one[side]))];
+			const [open, closed] = [
+				portNames(here, (one) => !one[side]),
+				portNames(here, (one) => Boolean(one[side]), network === 'local')
+			];
 			const isVeiled = hidesDiagnosis && network !== 'public';
 			return {
 				network,
@@ -105,11 +108,16 @@ export function accessOf(
 	return found;
 }
 
-/** Returns labels for the matching ports. A label only includes the protocol if TCP and UDP are treated differently. */
-function portNames(ports: readonly PortAccess[], isWanted: (port: PortAccess) => boolean): string[] {
+/**
+ * Returns labels for the matching ports. A label only includes the protocol if TCP and UDP are treated differently.
+ * @param namesUdp true to also include it for a port that only uses UDP
+ */
+function portNames(ports: readonly PortAccess[], isWanted: (port: PortAccess) => boolean, namesUdp = false): string[] {
 	const sorted = [...ports].sort((a, b) => (a.port || Infinity) - (b.port || Infinity));
 	return [...groupBy(sorted, ({ port }) => String(port || 'ESP'))].flatMap(([name, same]) =>
-		same.every(isWanted) ? name : same.filter(isWanted).map(({ protocol }) => `${name}/${protocol}`)
+		same.every(isWanted) && !(namesUdp && same.every(({ protocol }) => protocol === 'udp'))
+			? name
+			: same.filter(isWanted).map(({ protocol }) => `${name}/${protocol}`)
 	);
 }
 

@@ -57,7 +57,7 @@ export const ingress: ClusterTexts['ingress'] = {
 	burst: {
 		total: ({ results: { length }, connections, isTail }) =>
 			`${isTail ? '最近 ' : ''}${length} 个请求，${connections === 1 ? '共用' : '用了'} ${connections} 个连接`,
-		answers: ({ by, count }) => `${by} 响应了 ${count} 个`,
+		answers: ({ by, count }) => `${by} 响应 ${count} 次`,
 		spread: ({ answers, results }) =>
 			answers.length > 0
 				? `${answers.length} 个任务共响应了 ${results.filter((one) => one === 'answered').length} 个`
