@@ -20,9 +20,18 @@ export function actionWordings(action: LastAction, now: number, language: Langua
 		return [...(hidesWhy ? [] : [t.awaitsLeader(action.machine)]), t.waits(action.machine)].map((text) =>
 			t.dated(age, text)
 		);
+	const { ingress } = CLUSTER_TEXTS[language];
+	const guarded = [...new Set(action.deeds.flatMap((deed) => (deed.type === 'net.firewall' ? deed.where : [])))];
+	const ended = action.deeds.flatMap((deed) =>
+		deed.type === 'journey' && deed.count > 0 ? summarizeRequest(deed).address : []
+	);
 	const textOf = (deed: Deed): string => {
-		// A request's outcome is for Ingress to draw, because it changes, and has a reason that may be withheld.
-		if (deed.type === 'journey') return t.sent(summarizeRequest(deed).address);
+		// A request's outcome and a firewall's rules are for Ingress to draw, because they change, and may be withheld.
+		if (deed.type === 'net.firewall') return ingress.access.changed(guarded);
+		if (deed.type === 'journey') {
+			const { address } = summarizeRequest(deed);
+			return ended.filter((one) => one === address).length > 1 ? ingress.sentSeveral(address) : t.sent(address);
+		}
 		if (deed.type !== 'engine.swarm' || deed.back || deed.created) return explain(deed, language);
 		return (deed.state === 'active' ? t.joined : t.left)(deed.where);
 	};

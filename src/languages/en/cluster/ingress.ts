@@ -35,7 +35,7 @@ const access = {
 		`${isUfwOnly ? 'ufw allows' : 'open'}: ${ports.join(' ') || 'none'}`,
 	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
 	blocks: (ports: readonly string[]): string => `firewall blocks ${ports.join(' ')}`,
-	changed: (machine: string): string => `The firewall on ${machine} was changed`,
+	changed: (machines: readonly string[]): string => `The firewall on ${machines.join(', ')} was changed`,
 	on: 'firewall on',
 	none: 'no firewall',
 	swarmOpen: 'swarm ports open',
@@ -81,6 +81,7 @@ export const ingress = {
 	nextConnection: 'next connection',
 	served: (n: number): string => count(n, 'answer'),
 	endedAgo: (age: string): string => `That was ${age}.`,
+	sentSeveral: (address: string): string => `You sent requests to ${address}`,
 	lost: 'packet lost',
 	exposed: 'Open to strangers',
 	entries: {

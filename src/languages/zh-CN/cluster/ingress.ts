@@ -10,7 +10,7 @@ const access: ClusterTexts['ingress']['access'] = {
 	open: (ports, isUfwOnly) => `${isUfwOnly ? 'ufw ' : ''}放行：${ports.join(' ') || '无'}`,
 	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
 	blocks: (ports) => `防火墙拦截 ${ports.join(' ')}`,
-	changed: (machine) => `${machine} 的防火墙规则已修改`,
+	changed: (machines) => `${machines.join('、')} 的防火墙规则已修改`,
 	on: '防火墙已开启',
 	none: '没有防火墙',
 	swarmOpen: '集群端口已放行',
@@ -48,6 +48,7 @@ export const ingress: ClusterTexts['ingress'] = {
 	nextConnection: '下一个连接',
 	served: (n) => `响应 ${n} 次`,
 	endedAgo: (age) => `这是 ${age}的事。`,
+	sentSeveral: (address) => `你向 ${address} 发送了多个请求`,
 	lost: '数据包丢失',
 	exposed: '陌生人也能连上',
 	entries: {

@@ -91,7 +91,11 @@
 		const task =
 			port?.stop.next &&
 			layout.stops.find(({ stage, stop }) => stage === port.stage + 1 && stop.task?.id === port.stop.next!.id);
-		return port && task && { port, task };
+		if (!port || !task) return undefined;
+		// The line mustn't run through another task, and only lies on an earlier request's if the port is pointed at.
+		const isBehind = layout.stops.some(({ stage, x }) => stage === task.stage && x < task.x);
+		const isTaken = view.traffic.some(({ from, to }) => from === port.stop.key && to === task.stop.key);
+		return isBehind || (isTaken && view.burst && keyOf(port) !== control) ? undefined : { port, task };
 	}
 
 	function labelOf({ node: { mark } }: FrameRow): string {

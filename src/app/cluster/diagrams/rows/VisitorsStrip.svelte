@@ -59,7 +59,7 @@
 				>{strip.site}</code
 			>{/if}
 	</p>
-	<span class="key" title={t.key} aria-hidden="true"><i>✓</i><i>✕</i></span>
+	<span class="signs" title={t.key} aria-hidden="true"><i>✓</i><i>✕</i></span>
 	{#key failures.length > 0}
 		<svg
 			{width}
@@ -119,7 +119,7 @@
 		overflow-wrap: anywhere;
 	}
 
-	.key {
+	.signs {
 		display: grid;
 		flex: none;
 		margin-right: -0.4375rem;
