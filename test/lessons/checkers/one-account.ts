@@ -59,7 +59,11 @@ function checkScreen(screen: Screen, world: World, check: Check): void {
 	if (event?.type === 'journey' || event?.type.startsWith('ingress.')) checkOwnRequest(screen, event, world, check);
 	if (event?.type === 'visit') {
 		const strip = strips.get(event.site) ?? '';
-		check('line and strip have one outcome', FAILED.test(line) === strip.startsWith('Failing'), strip);
+		check(
+			'line and strip have one outcome',
+			FAILED.test(line) === /^(Failing|\d+ of \d+ requests? got the wrong page)/.test(strip),
+			strip
+		);
 		const ways = [...world.view.journeys.ways.values()].filter(({ site }) => site === event.site);
 		const failed = ways.filter(({ failedAt }) => failedAt !== undefined);
 		const marks = failed.filter(({ t }) => failed.at(-1)!.t - t < 5000).map((one) => one.hops[one.failedAt!]!.failure!);
@@ -67,9 +71,9 @@ function checkScreen(screen: Screen, world: World, check: Check): void {
 	}
 	if (strips.size !== 1 || browser === '') return;
 	const failedIn = (text: string): number =>
-		Number(/(\d+)(?:(?: of \d+)?(?: requests?)? failed| failures)/.exec(text)?.[1] ?? 0);
+		Number(/(\d+)(?:(?: of \d+)?(?: requests?)? (?:failed|got the wrong page)| failures)/.exec(text)?.[1] ?? 0);
 	const [strip = ''] = strips.values();
-	if (/failed|^All/.test(strip))
+	if (/failed|wrong page|^All/.test(strip))
 		check('strip and Browser count alike', failedIn(strip) === failedIn(browser), [strip, browser]);
 	for (const label of app)
 		check('App and Browser count alike', failedIn(label) === failedIn(browser), [label, browser]);

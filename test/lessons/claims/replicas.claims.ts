@@ -65,7 +65,10 @@ export const claims: Claims = (world, compare) => {
 			}
 		}
 		for (const strip of visitors.filter(({ state }) => state !== 'stopped')) {
-			const shown = /(\d+) of \d+ requests? failed/.exec(CLUSTER_TEXTS.en.visitors.status(strip).join(''))?.[1] ?? 0;
+			const shown =
+				/(\d+) of \d+ requests? (?:failed|got the wrong page)/.exec(
+					CLUSTER_TEXTS.en.visitors.status(strip).join('')
+				)?.[1] ?? 0;
 			compare('counts of failed visits', strip.site, Number(shown), failedVisits.get(strip.site) ?? 0);
 		}
 	};

@@ -50,6 +50,8 @@ function holds(journey: JourneyView, later: readonly JourneyView[], view: Cluste
 	const failure = failureOf(journey);
 	if (hasLostReceiver(journey.hops, view)) return false;
 	if (precedesRules(journey, view) && !isStillBlocked(journey, view)) return false;
+	// An error that its client expects, such as Docker's probe of a registry, is neither a success nor a failure.
+	if (!failure && journey.status >= 400) return false;
 	if (!failure) return later.length === 0 || !isOutdated(journey, view);
 	// The ports of standalone containers aren't tracked, so any later change may have opened one.
 	if (failure === 'closed' && view.commands.some(({ hasWritten, at }) => hasWritten && at > journey.t)) return false;

@@ -85,16 +85,19 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 			Object.assign(range, end, { served: range.served + served, failed: range.failed + failed });
 		else ranges.push({ ...end, first: place, from: n * tickMs, served, failed, failure });
 	}
+	const counts = visitCounts([visitors]);
 	const reasons = ticks.flatMap(({ failure, isBeforeStep }) => (failure && !isBeforeStep ? failure.failure.why : []));
 	return {
 		site,
 		state: visitorsState(visitors),
-		counts: visitCounts([visitors]),
+		counts,
 		forMs: toldAt - Math.max(tally.since, earlyUntil),
 		lastFailure,
 		...(visitors.isVeiled && { isVeiled: true }),
 		...(visitors.isHanging && visitors.everyMs > 0 && { isHanging: true }),
-		...(reasons.length > 0 && reasons.every((why) => why === 'content') && { hasWrongPages: true }),
+		...(counts.failed > 0 &&
+			reasons.length > 0 &&
+			reasons.every((why) => why === 'content') && { hasWrongPages: true }),
 		ticks,
 		stretches: ranges
 	};
