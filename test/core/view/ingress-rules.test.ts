@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { ingressView, type IngressFocus, type IngressViewModel } from '../../../src/core/view/ingress/ingress.ts';
 import { isSiteInTrouble } from '../../../src/core/view/ingress/standing-requests.ts';
+import { lastActionIn } from '../../../src/core/view/last-action.ts';
+import { actionWordings } from '../../../src/languages/narration/action-text.ts';
 import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
 import { NO_SUBJECT } from '../../../src/core/view/subject.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
@@ -69,6 +71,15 @@ test("a puzzle shows the lost packet without its rule, and the failure ends with
 	story.do('wrk2$ ufw allow 4789/udp', 1).do(FOUR_REQUESTS, 6);
 	expect([failures(), isSiteInTrouble('8080', story.world.view)]).toEqual([0, false]);
 	expect(shown(story).access['wrk2']!.cards[0]!.isOn).toBe(true);
+});
+
+test("the last action names a firewall's change without its rules, and several requests as such", () => {
+	const story = site().do(FIREWALL, 1);
+	const { view, sim } = story.world;
+	const wordings = (): string[] => actionWordings(lastActionIn(view, sim.now)!, sim.now, 'en');
+	expect(wordings()).toEqual(['Just now: The firewall on wrk2 was changed']);
+	story.do(FOUR_REQUESTS, 6);
+	expect(wordings()).toEqual(['Just now: You sent requests to mgr1:8080']);
 });
 
 test.each(['host', 'ingress'])(
