@@ -6,7 +6,8 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
 import { fittingLink } from '../../work/links/make-link.ts';
 import { EventExplainer } from '../explanation/event-explainer.ts';
 import { momentsOf } from '../explanation/moments.svelte.ts';
-import type { Scene } from '../film/film.ts';
+import { subjectOfSession } from '../explanation/session-subject.ts';
+import type { Film, Scene } from '../film/film.ts';
 import { Reel } from '../film/reel.ts';
 import { captionOf } from '../film/story-shots.ts';
 import { cutFilm } from './cut-film.ts';
@@ -33,19 +34,21 @@ export function sessionSubject(session: Session, view: View, language: Language)
 	const { pastView } = session.facts;
 	const sceneIn = sceneOf(session, view);
 	const { diagram } = view;
+	const subject = subjectOfSession(session);
+	const withSubject = (film: Film): Film => ({ ...film, chapters: film.chapters.map((one) => ({ ...one, subject })) });
 	return {
 		name: `${session.initial?.lesson?.id ?? 'swarmlab'}-${diagram}`,
 		language,
 		still(shown) {
 			const past = pastWith(shown);
-			const scene = sceneIn(past);
+			const scene = { ...sceneIn(past), subject };
 			return { scene, heading: [], alt: scene.caption, mask: past.mask };
 		},
 		film:
 			cut &&
 			(async (shown) => {
 				const past = pastWith(shown);
-				const film = cutFilm(cut, await session.stills.framesOf(cut), past);
+				const film = withSubject(cutFilm(cut, await session.stills.framesOf(cut), past));
 				return { film, heading: [], alt: storyText(story, past), mask: past.mask };
 			}),
 		link: {
