@@ -99,7 +99,7 @@ function decisionTable(decision: DecisionModel, language: Language): TextTable {
 		rows: decision.rows.map(({ node, passed, weight, rank, isChosen }, row) => ({
 			key: node,
 			cells: [
-				[node, premises[row], isChosen && '←'].filter(Boolean).join(' '),
+				[node, isChosen && '←', premises[row] && `(${premises[row]})`].filter(Boolean).join(' '),
 				...filters.map((_, i) => (i < passed ? texts.passed : i === passed ? texts.stopped : '')),
 				weight === undefined ? (passed === filters.length ? texts.noRoom : '') : number(weight),
 				rank === 0 ? '' : String(rank)
