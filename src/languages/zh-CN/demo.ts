@@ -17,7 +17,7 @@ export const demo: DemoTexts = {
 		unnoticed: (machine) => `${machine} 断电了。集群会先等一会儿，看它能不能恢复。`,
 		replacing: '副本不够了，集群正在启动新的。',
 		recovered: (machine) => `8 个副本都在运行。点 ${machine} 恢复供电，或者再拔一台。`,
-		electing: '管理节点现在没有领导者，它们会投票选一个。',
+		electing: '集群现在没有领导者，管理节点会投票选一个。',
 		noMajority: '多数管理节点断电了，集群无法补充副本。先给其中一台恢复供电。',
 		stopped: 'Swarmlab 出了问题，模拟已停止。可以回到演示再试一次。'
 	},

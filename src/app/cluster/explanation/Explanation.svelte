@@ -19,6 +19,7 @@
 	import MomentSteps from './MomentSteps.svelte';
 	import Sentence from './Sentence.svelte';
 	import { isDiagnosisWithheld } from './session-subject.ts';
+	import { reasonApart } from './shorten.ts';
 
 	interface Props {
 		session: Session;
@@ -129,7 +130,8 @@
 	{#if still && hasSteps}<MomentSteps {moments} {still} bind:takesFocus />{/if}
 	<div class="told">
 		{#if said}
-			<Sentence main={said.parts[0]} rest={said.parts[1]} time={hasTime ? said.time : undefined} {age} />
+			{@const [main, rest] = reasonApart(said.parts, texts.because('', '')[1])}
+			<Sentence {main} {rest} time={hasTime ? said.time : undefined} {age} />
 			{#if !still && session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}

@@ -12,6 +12,15 @@ export const SENTENCE_FORMS = [
 	{ hasRest: false, words: 4 }
 ] as const;
 
+/**
+ * Moves a reason out of a sentence's main clause, so that a narrow line drops the reason before it cuts the clause.
+ * @param because the words that introduce a reason
+ */
+export function reasonApart([main, rest]: readonly [string, string], because: string): [main: string, rest: string] {
+	const at = main.indexOf(because.trimEnd());
+	return at > 0 ? [main.slice(0, at), main.slice(at) + rest] : [main, rest];
+}
+
 /** Number of trailing words that are never removed. They usually name the machine, as in "on mgr1". */
 const LAST_WORDS = 2;
 /** Words longer than this are assumed to be tokens or digests, and are replaced with an ellipsis. */

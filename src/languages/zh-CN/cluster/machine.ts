@@ -56,8 +56,8 @@ export const machine: ClusterTexts['machine'] = {
 		const { state, condition, availability, away, isFormer } = marks[0]!;
 		const all = marks.length === 1 ? '' : '都';
 		if (isFormer && state === 'down') return `集群仍然列出 ${names}以前的节点，状态为 Down。`;
-		if (away === 'left') return `${names}${all}已离开集群，但集群还没有发现。`;
-		if (away === 'cut') return `${names}${all}联系不到领导者，但集群还没有发现。`;
+		if (away === 'left') return `${names}${all}已离开集群，但集群里记录的状态还没有更新。`;
+		if (away === 'cut') return `${names}${all}联系不到领导者，但集群里记录的状态还没有更新。`;
 		if (condition !== 'up') {
 			const what = {
 				down: `${names}上的 Docker ${all}没有运行`,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SENTENCE_FORMS, shortened } from '../../../../src/app/cluster/explanation/shorten.ts';
+import { reasonApart, SENTENCE_FORMS, shortened } from '../../../../src/app/cluster/explanation/shorten.ts';
 
 const LINE = 'docker service create --name storefront --replicas 3 --publish 80:80 nginx:alpine';
 
@@ -20,4 +20,11 @@ it('leaves out a token', () => {
 	expect(shortened(`you ran docker swarm join --token ${token} on wrk1`, 12)).toBe(
 		'you ran docker swarm join --token … on wrk1'
 	);
+});
+
+it.each([
+	['web.3 is pending', ' because ', 'no node fits'],
+	['web.3 仍处于 pending', '，因为', '有 1 个节点不满足放置约束']
+])('drops the reason before it cuts "%s"', (clause, because, reason) => {
+	expect(reasonApart([clause + because + reason, ''], because)).toEqual([clause, because + reason]);
 });

@@ -190,6 +190,9 @@
 	}
 
 	.premises {
+		stroke: var(--panel);
+		stroke-width: 4;
+		paint-order: stroke;
 		text-anchor: start;
 	}
 
