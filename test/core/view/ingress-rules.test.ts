@@ -1,7 +1,7 @@
 // What Ingress and the visitors' strip show: the subject, what decides a request, and nothing that's over or withheld.
 import { expect, test } from 'vitest';
 import { ingressView, type IngressFocus, type IngressViewModel } from '../../../src/core/view/ingress/ingress.ts';
-import { isSiteInTrouble } from '../../../src/core/view/ingress/standing-requests.ts';
+import { isInvariantInTrouble } from '../../../src/core/view/ingress/standing-requests.ts';
 import { lastActionIn } from '../../../src/core/view/last-action.ts';
 import { actionWordings } from '../../../src/languages/narration/action-text.ts';
 import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
@@ -12,6 +12,7 @@ import { Story } from './story.ts';
 
 const CREATE = 'docker service create -d --name';
 const FIREWALL = 'wrk2$ ufw allow 22,2377,4789,7946,8080/tcp && ufw allow 7946/udp && ufw --force enable';
+const SERVES = { that: "serves('web', 8080)" };
 const FOUR_REQUESTS = 'for i in 1 2 3 4; do curl -s -m 2 mgr1:8080; done';
 
 const site = (): Story =>
@@ -67,9 +68,9 @@ test("a puzzle shows the lost packet without its rule, and the failure ends with
 	expect(textOf(shown(story, { hidesDiagnosis: true }))).not.toContain('4789');
 	expect(failures({ hidesDiagnosis: true })).toBe(1);
 	story.do('wrk2$ ufw allow 80/tcp', 1);
-	expect([failures(), isSiteInTrouble('8080', story.world.view)]).toEqual([1, true]);
+	expect([failures(), isInvariantInTrouble(SERVES, story.world.view)]).toEqual([1, true]);
 	story.do('wrk2$ ufw allow 4789/udp', 1).do(FOUR_REQUESTS, 6);
-	expect([failures(), isSiteInTrouble('8080', story.world.view)]).toEqual([0, false]);
+	expect([failures(), isInvariantInTrouble(SERVES, story.world.view)]).toEqual([0, false]);
 	expect(shown(story).access['wrk2']!.cards[0]!.isOn).toBe(true);
 });
 
@@ -113,7 +114,10 @@ test("a request that's hanging hasn't succeeded", () => {
 	const story = site().do('visitors mgr1:8080', 10);
 	expect(statusOf(story)).toBe('All requests succeed');
 	story.do('fault block wrk2 4789', 3.2);
-	expect([statusOf(story), isSiteInTrouble('mgr1:8080', story.world.view)]).toEqual(['Requests are hanging', true]);
+	expect([statusOf(story), isInvariantInTrouble({ site: 'mgr1:8080', that: 'true' }, story.world.view)]).toEqual([
+		'Requests are hanging',
+		true
+	]);
 	story.do('fault heal', 60);
 	expect(statusOf(story)).not.toContain('hanging');
 });

@@ -123,8 +123,14 @@ export function burstOf(recent: readonly JourneyView[], view: ClusterView): Burs
 	};
 }
 
+/** Returns true if requests are failing at a lesson's site, or at a port that its condition says a service serves. */
+export function isInvariantInTrouble({ site, that }: { site?: string; that: string }, view: ClusterView): boolean {
+	const ports = [...that.matchAll(/\bserves\([^,()]+, *(\d+)\)/g)].map(([, port]) => port!);
+	return [...(site ? [site] : []), ...ports].some((one) => isSiteInTrouble(one, view));
+}
+
 /** Returns true if requests to a site are hanging, or are failing for a reason that's still there. */
-export function isSiteInTrouble(site: string, view: ClusterView): boolean {
+function isSiteInTrouble(site: string, view: ClusterView): boolean {
 	const visitors = view.visitors.get(site);
 	if (visitors?.everyMs) {
 		const isAnswered = visitors.lastFailure?.failure.why === 'content';

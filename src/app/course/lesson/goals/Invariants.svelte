@@ -3,7 +3,7 @@
 	import type { Invariant } from '../../../../core/lesson/lesson-types.ts';
 	import type { InvariantState } from '../../../../core/lesson/run/invariant-watch.ts';
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
-	import { isSiteInTrouble } from '../../../../core/view/ingress/standing-requests.ts';
+	import { isInvariantInTrouble } from '../../../../core/view/ingress/standing-requests.ts';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
 
 	interface Props {
@@ -25,8 +25,7 @@
 		if (state?.isBroken ?? index === failed) return 'broken';
 		if (state?.downAt !== undefined) return 'gap';
 		// Grading accepts a site that answers at all, but a tick would deny the requests that are failing.
-		const { site } = invariants[index]!;
-		if (site && isSiteInTrouble(site, source.cluster)) return 'partly';
+		if (isInvariantInTrouble(invariants[index]!, source.cluster)) return 'partly';
 		return !state || state.needsRequest ? 'unknown' : 'holds';
 	}
 </script>
