@@ -19,3 +19,6 @@ export const OBSTACLE = new Lazy(() => import('./obstacle/obstacle.ts'));
 export const ENDING = new Lazy(() => import('./ending/ending.ts'));
 /** A command's result below its card, which only the narrow layout shows. */
 export const RESULT = new Lazy(() => import('./commands/Result.svelte'));
+
+/** Tells whether an invariant's site is losing requests. */
+export const STANDING_REQUESTS = new Lazy(() => import('../../../core/view/ingress/standing-requests.ts'));

@@ -3,8 +3,8 @@
 	import type { Invariant } from '../../../../core/lesson/lesson-types.ts';
 	import type { InvariantState } from '../../../../core/lesson/run/invariant-watch.ts';
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
-	import { isInvariantInTrouble } from '../../../../core/view/ingress/standing-requests.ts';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
+	import { STANDING_REQUESTS } from '../lazy.ts';
 
 	interface Props {
 		invariants: readonly Invariant[];
@@ -18,6 +18,8 @@
 	let { invariants, states, failed, source }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.goals.always);
+	let hasRequests = $derived(source.cluster.journeys.recent.length + source.cluster.visitors.size > 0);
+	let requests = $derived(hasRequests ? STANDING_REQUESTS.current : undefined);
 	const SIGNS = { holds: '✓', unknown: '·', gap: '…', partly: '!', broken: '✕' } as const;
 
 	function statusOf(index: number): keyof typeof SIGNS {
@@ -25,7 +27,7 @@
 		if (state?.isBroken ?? index === failed) return 'broken';
 		if (state?.downAt !== undefined) return 'gap';
 		// Grading accepts a site that answers at all, but a tick would deny the requests that are failing.
-		if (isInvariantInTrouble(invariants[index]!, source.cluster)) return 'partly';
+		if (requests?.isInvariantInTrouble(invariants[index]!, source.cluster)) return 'partly';
 		return !state || state.needsRequest ? 'unknown' : 'holds';
 	}
 </script>
