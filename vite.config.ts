@@ -96,7 +96,7 @@ export default defineConfig({
 					// Shared by the sandbox's form, its suggestions and the start page's demo.
 					shapes: /sandbox\/(start-shape|texts)\.ts/,
 					// Text helpers for all languages. Kept out of the diagrams' chunk, so that texts still load if that chunk fails.
-					phrases: /core\/view\/text\/|request-summary\.ts|narration\/cluster-texts\.ts/,
+					phrases: /core\/view\/text\/|raft\/leaders\.ts|request-summary\.ts|narration\/cluster-texts\.ts/,
 					'cluster-views': /views\/cluster-views\.ts/,
 					// Keeps CodeMirror in a named chunk. It would otherwise be split off, because the Vim keymap also imports it.
 					'text-editor': /editor\/text-editor\.ts/,
