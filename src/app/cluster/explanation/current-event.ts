@@ -63,7 +63,7 @@ function relevantEvent(
 	if (news.type === 'object.change' && news.seq > since && action?.code === 1) return endOf(action, past);
 	if (news.type === 'visit') {
 		const site = view.visitors.get(news.site);
-		if (news.failure || !site || visitorsState(site) !== 'served') return undefined;
+		if (news.failure || !site || site.isHanging || visitorsState(site) !== 'served') return undefined;
 		news = stillWaiting(since, view, past, subject) ?? news;
 	}
 	const isProblem = isOngoingProblem(news) && news.seq > view.step.seq;
