@@ -5,7 +5,7 @@ import { PREVIEW_STYLES } from '../app/embed/loader/styles.ts';
 import { nodesOf, type PreviewNode } from '../app/embed/loader/nodes.ts';
 import { button, MARK, type Card, type PreviewData, type PreviewTexts } from '../app/embed/loader/preview.ts';
 import type { Tree } from '../app/embed/loader/tree.ts';
-import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { predictionsOf, type Lesson } from '../core/lesson/lesson-types.ts';
 import { joinsAtStart } from '../core/world/cluster-shape.ts';
 import { textsIn } from '../languages/all.ts';
 import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../core/locale/languages.ts';
@@ -13,7 +13,7 @@ import { escapeText } from '../core/formats/html.ts';
 import { badge, previewImage } from './previews/image.ts';
 import { pictureStyles, type LessonPictures, type Pictures } from './previews/picture.ts';
 
-interface Preview {
+interface Preview extends Pick<PreviewData, 'answers'> {
 	texts: Record<Language, PreviewTexts>;
 	nodes: PreviewNode[];
 	pictures?: LessonPictures | undefined;
@@ -74,7 +74,8 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 		);
 		const texts = byLanguage((language) => textsOf(language, nodes, kB, own));
 		const drawn = pictures?.get(id);
-		write(id, { texts, nodes, pictures: drawn });
+		const asking = own[0]!.steps.find((step) => step.id === own[0]!.preview && predictionsOf(step).length > 0);
+		write(id, { texts, nodes, pictures: drawn, answers: asking?.id });
 		for (const { language, summary } of own)
 			draw(id, language, previewImage({ ...texts[language], summary }, nodes, drawn?.[language].wide));
 		if (address !== undefined) writeOembed(site, own[0]!, address);
@@ -102,11 +103,12 @@ export function postPreviews(live: string): [path: string, script: string][] {
 /** Reads an embedded lab's download size from embed-live.html, in kB. */
 const downloadSize = (live: string): number => Number(/data-embed="(\d+)"/.exec(live)?.[1]);
 
-function previewScript({ texts, nodes, pictures }: Preview): string {
+function previewScript({ texts, nodes, pictures, answers }: Preview): string {
 	const all = Object.values(pictures ?? {}).flatMap(({ wide, narrow }) => [wide, narrow]);
 	const preview: PreviewData = {
 		texts: byLanguage((language) => cardOf(texts[language], pictures?.[language])),
 		nodes,
+		answers,
 		styles: PREVIEW_STYLES + pictureStyles(all, 'both')
 	};
 	return `document.currentScript.preview=${JSON.stringify(preview)};\n`;
