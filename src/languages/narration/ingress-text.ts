@@ -34,6 +34,7 @@ function portSentences({ ports, rows, port: shown }: IngressViewModel, language:
 export function ingressText(view: IngressViewModel, language: Language, { now = 0 } = {}): TextAlternative {
 	const { ingress: texts, clock, space, comma, stop } = CLUSTER_TEXTS[language];
 	const { table } = texts;
+	const isShared = (port: number): boolean => view.ports.filter((one) => one.port === port).length > 1;
 	const tables: TextTable[] = [
 		{
 			caption: table.caption,
@@ -56,12 +57,14 @@ export function ingressText(view: IngressViewModel, language: Language, { now = 
 		{
 			caption: table.ports,
 			head: table.portHead,
-			rows: view.ports.flatMap(({ port, nodes }, index) =>
+			rows: view.ports.flatMap(({ port, service, nodes }, index) =>
 				nodes.map(({ machine, state, tasks, gate, next }) => ({
 					key: index === 0 ? machine : `${machine} ${index}`,
 					cells: [
 						machine,
-						gate && isOpen(state) ? texts.access.gate(gate) : `${port} ${table.portState[state]}`,
+						gate && isOpen(state)
+							? texts.access.gate(gate)
+							: `${port}${isShared(port) ? ` (${service})` : ''} ${table.portState[state]}`,
 						tasks.map(({ name }) => name).join(', ') || texts.noTask,
 						next?.name ?? ''
 					],

@@ -343,7 +343,12 @@ function indexOf(
 		// Without a leader, the store isn't updated, so every node's state may be out of date.
 		unnoticed: new Set(
 			[...(store?.nodes.values() ?? [])]
-				.filter((node) => !view.leader() || isUnnoticed(markMachine(view, node.hostname, node, () => 'worker')))
+				.filter(
+					(node) =>
+						!view.leader() ||
+						node.state === 'unknown' ||
+						isUnnoticed(markMachine(view, node.hostname, node, () => 'worker'))
+				)
 				.map(({ id }) => id)
 		),
 		running: view.seenBy === '' ? runningTasks(view) : undefined
