@@ -1,0 +1,154 @@
+// Claims about machines, nodes and Raft. "Ready" and "Down" are the managers' opinion, and the rest is about the machine.
+import { claim, isSameSet, namesIn, type Claim } from './claim.ts';
+import type { Reality } from './reality.ts';
+
+const majorityOf = (managers: number): number => Math.floor(managers / 2) + 1;
+const spare = (real: Reality, reachable = real.reachable): number => reachable - majorityOf(real.voters.length);
+
+/** A manager that's back only counts once the others have heard from it, which may take this long, in virtual ms. */
+const RETURN_MS = 10_000;
+
+/** Makes a claim about the number of reachable managers. Just after a repair, and until a manager has caught up with the leader's term, it may be too low. It's never too high. */
+const aboutReach = (words: RegExp, holds: (n: number, spare: number, parts: string[], all: number) => boolean): Claim =>
+	claim('quorum', words, (real, parts) => {
+		const isReturning = real
+			.events('fault')
+			.some(({ t, text }) => real.now - t < RETURN_MS && /^(heal|repair|power on|resume|start)/.test(text));
+		const least = isReturning ? 0 : Math.min(real.reachable, real.inLeadersTerm);
+		const counts = Array.from({ length: real.reachable - least + 1 }, (_, missing) => real.reachable - missing);
+		return counts.some((n) => holds(n, spare(real, n), parts, real.voters.length));
+	});
+
+const isCutOff = (real: Reality, name: string): boolean =>
+	real.machines.some((other) => other !== name && real.world.net.isCut(name, other));
+
+/** Checks one of the words that describe a machine. */
+function isSo(real: Reality, name: string, word: string): boolean | undefined {
+	const nodes = real.nodes(name);
+	const raft = real.manager(name)?.raft;
+	const [, term] = /^term (\d+)$/.exec(word) ?? [];
+	const [, leader] = /^Follower of (\S+)$/.exec(word) ?? [];
+	const [, key, value] = /^(\S+)=(\S*)$/.exec(word) ?? [];
+	if (term) return raft && raft.term === Number(term);
+	if (leader) return raft?.leaderMachine === leader;
+	if (key) return nodes.some(({ spec }) => spec.annotations.labels?.[key] === value);
+	const plain = word.toLowerCase().replace(/^but /, '');
+	switch (plain) {
+		case 'no power':
+		case 'paused':
+		case 'stopped':
+			return real.condition(name) === plain;
+		case 'ready':
+		case 'down':
+			return nodes.some(({ status }) => status.state === plain.toUpperCase());
+		case 'drain':
+		case 'pause':
+			return nodes.some(({ spec }) => spec.availability === plain.toUpperCase());
+		case 'leader':
+		case 'thinks it leads':
+			return real.leaders.includes(name);
+		case 'follower':
+		case 'candidate':
+			return raft?.raft.role === plain;
+		case 'manager':
+		case 'worker':
+			// Outside a swarm, this is the role that the lesson intends.
+			return nodes.length === 0 ? undefined : nodes.some(({ role }) => role === plain.toUpperCase());
+		case 'not in a swarm':
+			return real.world.machine(name).engine.swarm?.local().localNodeState !== 'active';
+		case 'cut off':
+			return isCutOff(real, name);
+		default:
+			return undefined;
+	}
+}
+
+function isDescribed(real: Reality, name: string, words: string): boolean | undefined {
+	if (!real.machines.includes(name)) return undefined;
+	const verdicts = words.split(', ').map((word) => isSo(real, name, word));
+	// A machine that has failed must say so, whatever the managers think.
+	const hidesFailure = words.includes('Ready') && real.condition(name) !== 'up' && !words.includes('but ');
+	return verdicts.includes(false) || hidesFailure ? false : verdicts.includes(true) || undefined;
+}
+
+const TROUBLES = { 'lost power': 'no power', paused: 'paused' } as Record<string, string>;
+
+export const MACHINE_CLAIMS: Claim[] = [
+	claim('machine', /^(\w+), ((?:manager|worker), .*)$/, (real, [name, words]) => isDescribed(real, name, words)),
+	claim('machine', /^(?:Nodes|Workers|Outside the swarm): (\w+)\|([^|]*)/, (real, [name, words]) =>
+		isDescribed(real, name, words)
+	),
+	claim(
+		'machine',
+		/^(\w+\d(?:(?:, | and )\w+)*) (?:has |have |is |are )(lost power|paused)(?:, but the swarm .*)?$/,
+		(real, [names, what]) => namesIn(names).every((name) => real.condition(name) === TROUBLES[what])
+	),
+	claim('machine', /^Docker isn't running on (.+?)(?:, but .*)?$/, (real, [names]) =>
+		namesIn(names).every((name) => real.condition(name) === 'stopped')
+	),
+	claim('machine', /^(.+) (?:is|are) (?:marked (Down)|drained, so no tasks run there)$/, (real, [names, down]) =>
+		namesIn(names).every((name) => isSo(real, name, down || 'drain'))
+	),
+	claim('machine', /^The swarm has (\d+) nodes?, but no services yet$/, ({ store }, [nodes]) => {
+		return store?.all('node').length === Number(nodes) && store.all('service').length === 0;
+	}),
+	claim('machine', /^No services yet$/, ({ store }) => !store?.all('service').length),
+	claim('split', /^(?:Network split|The network is split)/, (real) => real.isSplit),
+	claim('split', /^(\w+) can't reach ((?:\w+\d(?:, | and )?)+)$/, ({ world }, [name, others]) =>
+		namesIn(others).every((other) => !world.net.canReach(name, other))
+	),
+	claim('split', /^Side \w \((.+)\) (has the majority|is in the minority)/, (real, [names, has]) => {
+		const own = namesIn(names).filter((name) => real.voters.includes(name) && real.condition(name) === 'up');
+		return real.isSplit && own.length >= majorityOf(real.voters.length) === (has === 'has the majority');
+	}),
+	claim('raft', /^(\w+), ((?:Leader|Follower|Candidate|Thinks it leads|No power).*term \d+)/, (real, [name, words]) =>
+		isDescribed(real, name, words)
+	),
+	claim('raft', /^Managers: (\w+)\|(.*?)\|(\d+)\|(\d+)\|(\d+)\|/, (real, [name, role, term, last, committed]) => {
+		const log = real.manager(name)?.raft.raft.log;
+		const isLogRight = !log || (log.lastIndex() === Number(last) && log.committed === Number(committed));
+		return isLogRight && isDescribed(real, name, `${role === 'Down' ? '' : role}, term ${term}`);
+	}),
+	claim('raft', /^(\w+) (is|thinks it's) the leader in term (\d+)$/, (real, [name, , term]) => {
+		return real.leaders[0] === name && real.manager(name)!.raft.term === Number(term);
+	}),
+	claim('raft', /^(?:There's no leader|No leader)/, (real) => real.leaders.length === 0 || spare(real) < 0),
+	claim('log', /^Log: (\d+)\|(\d+)\|[^|]*\|(.*)$/, (real, [index, term, cells]) => {
+		const logs = real.machines.flatMap((name) => real.manager(name)?.raft.raft.log ?? []);
+		// A stopped manager's column shows its disk, and the rows don't say whose column is whose.
+		if (logs.length !== cells.split('|').length) return undefined;
+		const have = logs.filter((log) => log.term(Number(index)) === Number(term));
+		const committed = have.filter((log) => log.committed >= Number(index));
+		const count = (state: string): number => cells.split('|').filter((cell) => cell === state).length;
+		return committed.length === count('committed') && have.length - committed.length === count('not committed yet');
+	}),
+	claim('quorum', /^Quorum: needs (\d+) of (\d+)$/, ({ voters }, [needed, all]) => {
+		return voters.length === Number(all) && majorityOf(voters.length) === Number(needed);
+	}),
+	claim('quorum', /^(\w+) is the swarm's only manager/, ({ voters }, [name]) => isSameSet(voters, [name])),
+	claim('quorum', /^(?:Every change needs|If you lose) the only manager/, ({ voters }) => voters.length === 1),
+	claim('quorum', /^That manager is running$/, (real) => real.reachable === 1),
+	claim('quorum', /^It takes (\d+) managers to/, ({ voters }, [n]) => majorityOf(voters.length) === Number(n)),
+	claim('quorum', /^(?:The swarm has )?(\d+) managers?$/, ({ voters }, [n]) => voters.length === Number(n)),
+	aboutReach(
+		/^(\d+) reachable: (enough|too few)/,
+		(n, spare, [said, is]) => n === Number(said) && spare >= 0 === (is === 'enough')
+	),
+	aboutReach(
+		/^With (\d+) managers, you (?:can lose (\d+)|can't lose any)$/,
+		(_, spare, [of, said], all) => all === Number(of) && spare === Number(said)
+	),
+	aboutReach(/^You (?:can lose (\d+) more|can't lose another one)$/, (_, spare, [said]) => spare === Number(said)),
+	aboutReach(/^(\d+) managers? must come back$/, (_, spare, [said]) => spare === -Number(said)),
+	aboutReach(/^(?:Both|All (\d+)) managers are reachable/, (n, _, [said], all) => n === all && n === Number(said || 2)),
+	aboutReach(
+		/can't be reached, (?:but the other \d+ managers are (enough)|(?:and|so) the swarm can't)/,
+		(n, spare, [enough], all) => n < all && spare >= 0 === (enough !== '')
+	),
+	// A single word in a machine's mark.
+	claim(
+		'machine',
+		/^((?:manager|worker|leader|follower|candidate|no power|thinks it leads|not in a swarm)(?:, (?:leader|term \d+))?|Drain|Down)$/,
+		(real, [words], at) => isDescribed(real, at.machine, words)
+	)
+];

@@ -1,0 +1,66 @@
+// Reads rendered HTML as a person or a screen reader would: sentences, labels, table rows, and the colour of a bar.
+import { parseHTML } from 'linkedom';
+
+export interface Statement {
+	text: string;
+	/** The task, service, machine or site in whose mark or row the text stands, or ''. */
+	task: string;
+	service: string;
+	machine: string;
+	site: string;
+	/** True if the text's mark says "at the last report". */
+	isReported: boolean;
+	/** True in the line below the picture, which speaks about one event. */
+	isLine: boolean;
+}
+
+const wordsOf = (text: string | null): string => (text ?? '').replace(/\s+/g, ' ').trim();
+const sentencesOf = (text: string): string[] =>
+	text.split(/(?<=\.) (?!This counts)/).map((one) => one.replace(/\.$/, ''));
+
+function statementAt(element: Element, text: string): Statement {
+	const around = (name: string): string => element.closest(`[${name}]`)?.getAttribute(name) ?? '';
+	return {
+		text,
+		task: /^task (\S+)/.exec(around('data-mark'))?.[1] ?? around('data-row'),
+		service: around('data-service'),
+		machine: around('data-machine'),
+		site: around('data-site'),
+		isLine: element.hasAttribute('data-line'),
+		isReported: /last report/.test(element.closest('[data-mark]')?.textContent ?? '')
+	};
+}
+
+/** Returns true if a line of an SVG continues the line above it. */
+function continues(line: Element | null): boolean {
+	const above = line?.previousElementSibling;
+	if (line?.localName !== 'text' || above?.localName !== 'text' || line.closest('[data-mark]')) return false;
+	const gap = Number(line.getAttribute('y')) - Number(above.getAttribute('y'));
+	const isAlike = ['x', 'class'].every((name) => line.getAttribute(name) === above.getAttribute(name));
+	return isAlike && gap > 0 && gap < 18 && line.classList.contains('sans') && /^[a-z]/.test(wordsOf(line.textContent));
+}
+
+export function statementsIn(html: string): Statement[] {
+	const { document } = parseHTML(`<html><body>${html}</body></html>`);
+	const found: Statement[] = [];
+	const add = (element: Element, texts: string[]): number =>
+		found.push(...texts.filter(Boolean).map((text) => statementAt(element, text)));
+	for (const element of document.querySelectorAll('desc, p, text, option, tbody tr, [aria-label]')) {
+		const text = wordsOf(element.getAttribute('aria-label') ?? element.textContent);
+		if (element.localName === 'tr') {
+			const caption = wordsOf(element.closest('table')!.querySelector('caption')!.textContent);
+			add(element, [`${caption}: ${[...element.children].map((cell) => wordsOf(cell.textContent)).join('|')}`]);
+		} else if (element.localName === 'text') {
+			if (continues(element)) continue;
+			const lines = [text];
+			for (let next = element.nextElementSibling; continues(next); next = next!.nextElementSibling)
+				lines.push(wordsOf(next!.textContent));
+			add(element, sentencesOf(lines.join(' ')));
+		} else if (element.getAttribute('role') !== 'region') add(element, sentencesOf(text));
+	}
+	// Grey has two meanings in Rollout, which the legend names.
+	const grey = html.includes('old image with the same tag') ? 'grey, perhaps for its image' : 'grey';
+	for (const bar of document.querySelectorAll('[data-on] > rect.listening, [data-on] > rect.running'))
+		add(bar, [`(a bar in ${bar.classList.contains('old') ? grey : 'blue'})`]);
+	return found;
+}

@@ -1,0 +1,184 @@
+// Claims about services and tasks. A task counts as running once it has reported so, and until its container ends.
+import { isDeepStrictEqual } from 'node:util';
+import type { Task } from '../../../src/core/swarm/objects.ts';
+import { claim, isSameSet, namesIn, type Claim, type Verdict } from './claim.ts';
+import type { Reality } from './reality.ts';
+
+const wantedOf = (real: Reality, service: string): number | undefined =>
+	real.service(service)?.spec.replicated?.replicas;
+
+function isCount(real: Reality, service: string, running: string | number, wanted: string | number): Verdict {
+	if (!real.service(service)) return service === '' ? undefined : false;
+	return real.replicas(service).length === Number(running) && (wantedOf(real, service) ?? +wanted) === Number(wanted);
+}
+
+const listedOf = (real: Reality, service: string): number =>
+	real.tasks(service).filter(({ status, desiredState }) => status.state === 'RUNNING' && desiredState === 'RUNNING')
+		.length;
+
+const isPlaced = (real: Reality, service: string, where: string): boolean =>
+	where.endsWith(' nodes') ||
+	isSameSet(
+		namesIn(where),
+		real.replicas(service).map(({ id }) => real.runsOn(id)!)
+	);
+
+/** Checks the words for a task's state. */
+function isInState(real: Reality, task: Task | undefined, words: string): Verdict {
+	if (!task) return undefined;
+	const runs = real.runsOn(task.id) !== undefined;
+	const { state, container } = task.status;
+	const [, code] = /^exit (\d+)/.exec(words) ?? [];
+	if (code) return !runs && container?.exitCode === Number(code);
+	if (/^(started |running|Running|healthy|still running|old copy)/.test(words)) return runs;
+	if (/^(not running|stopped|finished|Failed|Rejected|rejected|Shutdown)/.test(words)) return !runs;
+	if (/^pending/i.test(words)) return !runs && ['NEW', 'PENDING'].includes(state);
+	if (/^stopping/i.test(words)) return task.desiredState !== 'RUNNING';
+	if (/^(node down|lost)/.test(words)) return real.store?.get('node', task.nodeId!)?.status.state !== 'READY';
+	if (/^(starts in|ready|waiting)/i.test(words)) return state === 'READY';
+	return state === words.split(',')[0]!.toUpperCase() || undefined;
+}
+
+function isTaskAt(real: Reality, id: string, machine: string, words: string): Verdict {
+	const task = real.store?.get('task', id);
+	return task && (machine === '' || real.machineOf(task) === machine) && isInState(real, task, words);
+}
+
+/** A bar's colour says whether the service wants the task's version. */
+function isPainted(real: Reality, id: string, colour: string): Verdict {
+	const task = real.store?.get('task', id);
+	const service = real.store?.get('service', task?.serviceId ?? '');
+	if (!task || !service || colour.includes('perhaps')) return undefined;
+	const isSame = (change: object): boolean =>
+		isDeepStrictEqual({ ...task.spec, ...change }, { ...service.spec.task, ...change }) &&
+		isDeepStrictEqual(task.endpoint?.spec?.ports ?? [], service.spec.endpoint?.ports ?? []);
+	// Swarm keeps a task whose node meets the new constraints, so those alone make no other version.
+	if (!isSame({}) && isSame({ placement: undefined })) return undefined;
+	// The store has also given the service's new ports to some tasks that it has replaced for them.
+	const isReplaced = task.desiredState === 'SHUTDOWN' && task.specVersion?.index !== service.specVersion?.index;
+	if (isReplaced && isSame({})) return undefined;
+	return isSame({}) === (colour === 'blue');
+}
+
+const UPDATE_STATES: Record<string, string> = {
+	Updating: 'UPDATING',
+	'Update paused because a new task failed': 'PAUSED',
+	'Update completed': 'COMPLETED',
+	'Rolling back on request': 'ROLLBACK_STARTED',
+	'Update failed, rolling back': 'ROLLBACK_STARTED',
+	'Rolled back on request': 'ROLLBACK_COMPLETED',
+	'Update failed and was rolled back': 'ROLLBACK_COMPLETED'
+};
+const updateOf = (real: Reality, service: string): string | undefined => real.service(service)?.updateStatus?.state;
+
+const hasConstraint = (real: Reality, service: string, wanted: string): boolean =>
+	real.service(service)?.spec.task.placement?.constraints?.some((one) => one.replaceAll(' ', '') === wanted) ?? false;
+
+export const TASK_CLAIMS: Claim[] = [
+	claim('count', /^(\S+), (\d+) of (\d+) running/, (real, [name, n, of]) => isCount(real, name, n, of)),
+	claim('count', /^(?:global, )?(\d+) of (\d+)(?: running|, pending)?$/, (real, [n, of], at) =>
+		at.isReported ? listedOf(real, at.service) === Number(n) : isCount(real, at.service, n, of)
+	),
+	claim('count', /^Services: (\S+?)\|[^|]*\|(\d+) of (\d+) running/, (real, [name, n, of]) =>
+		isCount(real, name, n, of)
+	),
+	claim(
+		'count',
+		/^(?:The only replica|(Both) replicas|All (\d+) replicas) of (\S+) (?:is|are) running on (.+)$/,
+		(real, [both, all, name, where]) => {
+			const wanted = Number(all || (both ? 2 : 1));
+			return wantedOf(real, name) === wanted && real.replicas(name).length >= wanted && isPlaced(real, name, where);
+		}
+	),
+	claim('count', /^(\d+) of the (\d+) replicas of (\S+) (?:is|are) running on (.+)$/, (real, [n, of, name, where]) => {
+		return isCount(real, name, n, of) && isPlaced(real, name, where);
+	}),
+	claim(
+		'count',
+		/^(?:The only replica of (\S+) isn't|(?:Neither replica|None of the \d+ replicas) of (\S+) (?:is|are)) running$/,
+		(real, [a, b]) => {
+			return real.replicas(a || b).length === 0;
+		}
+	),
+	claim('count', /^([^\s.]+) is running on (\w+)$/, (real, [name, machine], at) =>
+		at.isLine ? real.tasks(name).some(({ id }) => real.runsOn(id) === machine) : undefined
+	),
+	claim('count', /^(\S+) is scaled to zero$/, (real, [name]) => wantedOf(real, name) === 0),
+	claim('count', /^([^\s.]+) is running on (.+)$/, (real, [name, where]) => isPlaced(real, name, where)),
+	claim('count', /^(\S+): (?:Lost .*, )?(\d+) tasks? (?:is|are) running/, (real, [name, n]) => {
+		const all = real.machines.flatMap((machine) => real.containers(machine));
+		const id = real.service(name)?.id;
+		return all.filter(({ config }) => config.Labels?.['com.docker.swarm.service.id'] === id).length === Number(n);
+	}),
+	claim('task', /^(\S+\.\w+) is running on (\w+)$/, (real, [name, machine]) =>
+		real.tasks(name).some(({ id }) => real.runsOn(id) === machine)
+	),
+	claim('task', /^(\S+) is (?:waiting for a node|pending|still pending because .*)$/, (real, [name]) =>
+		real.tasks(name).some((task) => isInState(real, task, 'pending'))
+	),
+	claim('task', /^(\S+) is (?:waiting to start|starting) on (\w+)$/, (real, [name, machine]) =>
+		real
+			.tasks(name)
+			.some(
+				(task) =>
+					real.machineOf(task) === machine &&
+					/ED$|ING$|READY/.test(task.status.state) &&
+					!['RUNNING', 'FAILED', 'REJECTED'].includes(task.status.state)
+			)
+	),
+	claim('task', /^(\S+) is running twice: an old copy is still running on (\w+)/, (real, [name, machine]) => {
+		const places = real.tasks(name).flatMap(({ id }) => real.runsOn(id) ?? []);
+		return places.length > 1 && places.includes(machine);
+	}),
+	// The table's state is the one in `docker service ps`, and its last column corrects it.
+	claim('task', /^Tasks: [^|]+\|(\w*)\|(\w+)[^|]*\|(\w+)\|[^|]*\|(.*)$/, (real, [machine, state, desired, why], at) => {
+		const task = real.store?.get('task', at.task);
+		if (!task) return state === 'Missing' ? undefined : false;
+		const isListed = task.status.state === state.toUpperCase() && task.desiredState === desired.toUpperCase();
+		const runs = real.runsOn(task.id) !== undefined;
+		if (!isListed || real.machineOf(task) !== machine) return false;
+		return why.includes('still running') ? runs : !why.includes("container isn't running") || !runs;
+	}),
+	claim('task', /^\S+, (\w+), ([A-Z]\w+)/, (real, [machine, state], at) => isTaskAt(real, at.task, machine, state)),
+	claim('task', /^[\w.-]+(?: [^,:]*?)??(?: on (\w+))?, (.+)$/, (real, [machine, words], at) =>
+		isTaskAt(real, at.task, machine, words)
+	),
+	claim(
+		'task',
+		/^(running|healthy|stopp\w+|pending|lost|ready|waiting|rejected|exit \d+|old copy.*|still running)$/,
+		(real, [words], at) => isTaskAt(real, at.task, '', words)
+	),
+	claim('rule', /^Rules for (\S+): only on (\w+?)(s?)(?:,|$)/, (real, [service, name, isRole]) =>
+		hasConstraint(real, service, `node.${isRole ? 'role' : 'hostname'}==${name}`)
+	),
+	claim('rule', /^only on (\w+?)(s?)$/, (real, [name, isRole], { service }) => {
+		return service ? hasConstraint(real, service, `node.${isRole ? 'role' : 'hostname'}==${name}`) : undefined;
+	}),
+	claim('rule', /^only where (\S+)=(\S+)$/, (real, [key, value], { service }) => {
+		return service ? hasConstraint(real, service, `node.labels.${key}==${value}`) : undefined;
+	}),
+	claim('rule', /^The (\S+) stack has the services? (.+)$/, ({ store }, [stack, names]) => {
+		const all = store!.all('service').map(({ spec }) => spec.annotations);
+		const own = all.filter(({ labels }) => labels?.['com.docker.stack.namespace'] === stack).map(({ name }) => name);
+		return isSameSet(own, namesIn(names));
+	}),
+	claim('update', new RegExp(`^(\\S+): (${Object.keys(UPDATE_STATES).join('|')})$`), (real, [name, words]) => {
+		const state = updateOf(real, name);
+		// Scaling clears a service's update status, but the chart still shows the update that has ended.
+		return state === undefined && UPDATE_STATES[words]!.endsWith('COMPLETED')
+			? undefined
+			: state === UPDATE_STATES[words];
+	}),
+	claim('update', /^(\S+) is being (updated|rolled back)/, (real, [name, what]) => {
+		return updateOf(real, name) === (what === 'updated' ? 'UPDATING' : 'ROLLBACK_STARTED');
+	}),
+	claim(
+		'task',
+		/^(?:Tasks over time: \S+\|(?:[^|]* )?|\S+ (?:\S+ )*?)on (\w+)(?:\||: )\d+:\d/,
+		(real, [machine], at) => {
+			const task = real.store?.get('task', at.task);
+			return task && real.machineOf(task) === machine;
+		}
+	),
+	claim('colour', /^\(a bar in (.+)\)$/, (real, [colour], at) => isPainted(real, at.task, colour))
+];
