@@ -1,4 +1,11 @@
-import { isAuxiliary, type RunningProgram, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
+import {
+	type ServiceSummary,
+	isAuxiliary,
+	type RunningProgram,
+	type Stamp,
+	type TaskSummary,
+	type TraceEvent
+} from '../trace-events.ts';
 import { ClassicView } from './classic/classic.ts';
 import { nothingTouched, reduceActions, type ActionView } from './reducers/actions.ts';
 import { reduceEffects, type CommandEffects } from './reducers/command-effects.ts';
@@ -53,6 +60,8 @@ export interface CommandView extends CommandEffects {
  */
 export class ClusterView {
 	now = 0;
+	/** Each service as its last change left it, by ID. */
+	readonly lastSpecs = new Map<string, ServiceSummary>();
 	/** The manager whose point of view this is, or '' for the actual state. */
 	readonly seenBy: string = '';
 	/** True in a `veiledView`. */

@@ -1,4 +1,5 @@
 import type { ServiceSummary, ServiceVersion, TaskSummary } from '../trace-events.ts';
+import { isEnded } from './task-states.ts';
 
 /** Removes the digest and the default `docker.io/library/` prefix from an image name. */
 export function shortImage(image: string): string {
@@ -17,6 +18,17 @@ export function isUpdating(service: ServiceSummary): boolean {
 /** Maximum length of a version label that fits in a task's box. */
 const MAX_LABEL_LENGTH = 12;
 
+/** What tells a task from those of another version that has the same tag. */
+export type Difference = `${'old' | 'new'} ${'settings' | 'image'}`;
+
+/** Removes the number that tells versions with the same tag apart, unless that's all there is. */
+export const withoutNumber = (label: string): string => label.replace(/ #\d+$/, '');
+
+/** A reference without a digest counts as the same image, because an update may drop the digest. */
+function isSameImage(a: string, b: string): boolean {
+	return a.includes('@') && b.includes('@') ? a === b : shortImage(a) === shortImage(b);
+}
+
 /**
  * Assigns version labels to a service's tasks. Only changes that make SwarmKit replace tasks create a new version, so
  * scaling doesn't. Labels are shown during an update, and while tasks have different images.
@@ -27,6 +39,9 @@ export class Versions {
 	private readonly labels: ReadonlyMap<string, string>;
 	private readonly wantedKey: string;
 	private readonly toMove: ReadonlySet<string>;
+	private readonly service: ServiceSummary;
+	/** The newest task that the current version replaces, while it's there or the update goes on. */
+	private readonly replaced: TaskSummary | undefined;
 
 	/**
 	 * @param tasks the service's tasks, including those that have ended
@@ -40,6 +55,11 @@ export class Versions {
 		const known = all.reduce((versions, one) => withVersion(versions, one), service.versions ?? []);
 		this.labels = new Map(known.map((version) => [version.key, labelAmong(version, known)]));
 		this.matter = tasks.some((task) => !this.isWanted(task) && (isUpdating(service) || task.image !== service.image));
+		this.service = service;
+		this.replaced = tasks
+			.filter((task) => !this.isWanted(task) && (isUpdating(service) || !isEnded(task.state)))
+			.sort((a, b) => a.createdAt - b.createdAt)
+			.at(-1);
 	}
 
 	/** The label of the service's current version, or '' if labels aren't shown. */
@@ -50,6 +70,17 @@ export class Versions {
 	/** Returns a task's version label, or '' if labels aren't shown. */
 	labelOf(task: TaskSummary): string {
 		return this.matter ? (this.labels.get(templateKey(task)) ?? '') : '';
+	}
+
+	/** Returns how a task differs from the other side of an update, if their tags don't tell. */
+	differenceOf(task: TaskSummary): Difference | undefined {
+		const isWanted = this.isWanted(task);
+		const other = isWanted ? this.replaced : task;
+		if (!this.matter || !other) return undefined;
+		const [own, wanted] = [this.labelOf(other), this.wanted].map((label) => label.replace(/ ?#\d+$/, ''));
+		if (own !== wanted) return undefined;
+		const age = isWanted === this.service.updateState.startsWith('rollback') ? 'old' : 'new';
+		return `${age} ${isSameImage(other.image, this.service.image) ? 'settings' : 'image'}`;
 	}
 
 	/** Returns true if the task has the current version and doesn't need to move to another node. */

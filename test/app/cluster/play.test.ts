@@ -172,7 +172,7 @@ it("the start page's swarm says what's happening, and its panel only what the ma
 		{ now: world.sim.now, texts }
 	);
 	const { panel } = replicasLayout([scene], { width: 974, height: 316, texts })(scene);
-	expect(panel.services[0]!.labels.map(({ text }) => text)).toEqual(['web', '8 of 8 running', texts.replicas.asListed]);
+	expect(panel.services[0]!.labels.map(({ text }) => text)).toEqual(['web', '8 of 8', texts.replicas.asListed]);
 
 	expect(captionsAfter('power off wrk1')).toEqual([toy.unnoticed('wrk1'), toy.replacing, toy.recovered('wrk1')]);
 	expect(captionsAfter('power off mgr1')[0]).toBe(toy.electing);

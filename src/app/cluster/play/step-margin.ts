@@ -93,7 +93,10 @@ export function questionMargin(
 		for (const machine of machinesOf(targets[index]!))
 			if (pointer && !pointers.has(machine)) pointers.set(machine, pointer);
 	}
-	return { ...EMPTY_MARGIN, heading: guess === undefined ? t.pick : result ? t.why(age) : '', pointers };
+	const task = result?.reasons?.at === 'node' ? result.reasons.task : undefined;
+	const why = task ? t.placing(task) : [t.why(age), ...(age ? [age] : []), t.why()];
+	const [heading = '', ...shorter] = guess === undefined ? [t.pick] : result ? why : [];
+	return { ...EMPTY_MARGIN, heading, shorter, pointers };
 }
 
 /** Returns why a choice came true or didn't, longest first. */

@@ -13,7 +13,7 @@ export type TurnReason = 'turn' | 'kept' | 'unknown' | 'other' | 'absent';
 
 /** The facts that decided a prediction by pointing. Each list has one entry for each of its choices. */
 export type PointedReasons =
-	| { at: 'node'; choice: SchedulerChoice; findings: (NodeFinding | null)[] }
+	| { at: 'node'; choice: SchedulerChoice; findings: (NodeFinding | null)[]; task?: string }
 	| { at: 'replica'; turns: TurnReason[] }
 	| { at: 'side'; managers: number[]; of: number };
 
@@ -56,7 +56,10 @@ function chosenNode(point: Pointing, { view, now, before }: Observation): Pointe
 	const tied = choice.kind === 'random' ? choice.nodes.filter(isEqual) : [];
 	const machineOf = ({ nodeId }: NodeFinding): string => view.machineOfNode(nodeId);
 	const findings = point.targets.map(([name]) => choice.nodes.findLast((one) => machineOf(one) === name) ?? null);
-	return { came: choicesOf(point, task.node, tied.map(machineOf)), reasons: { at: 'node', choice, findings } };
+	return {
+		came: choicesOf(point, task.node, tied.map(machineOf)),
+		reasons: { at: 'node', choice, findings, task: task.name }
+	};
 }
 
 /** A port's order is random, so any replica is possible that the learner hasn't yet seen take its turn there. */

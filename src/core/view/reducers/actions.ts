@@ -1,4 +1,6 @@
-import { isRoutine } from '../../trace-events.ts';
+import { isRoutine, type ImageName, type ServiceSummary } from '../../trace-events.ts';
+import { changedSettings } from '../rollout/changed-settings.ts';
+import { imageName } from '../text/names.ts';
 import type { ClusterView, CommandView, SeenEvent } from '../cluster.ts';
 import { runsClientFor } from './command-effects.ts';
 import type { Subject } from '../subject.ts';
@@ -16,9 +18,14 @@ export type Deed = Extract<
 			| 'journey'
 			| 'visitors'
 			| 'engine.swarm'
+			| 'image.list'
+			| 'image.transfer'
 			| 'net.firewall';
 	}
->;
+> & {
+	/** The names of the settings that an update has changed, or of the images that are new on a machine. */
+	names?: string[];
+};
 
 /** A command, a fault or a page in the browser that has changed something, or has sent a request. */
 export interface ActionView {
@@ -38,7 +45,7 @@ export const nothingTouched = (): Touched => ({
 	machines: { list: [], seq: 0 }
 });
 
-const MAX_DEEDS = 8;
+const MAX_DEEDS = 32;
 
 /** Keeps `view.action` and `view.touched` up to date. */
 export function reduceActions(view: ClusterView, event: SeenEvent): void {
@@ -47,8 +54,13 @@ export function reduceActions(view: ClusterView, event: SeenEvent): void {
 		view.touched = nothingTouched();
 	}
 	const origin = originOf(event, view);
+	const names = namesIn(event, view);
+	if (event.type === 'service.change') {
+		if (event.what === 'removed') view.lastSpecs.delete(event.service.id);
+		else view.lastSpecs.set(event.service.id, event.service);
+	}
 	if (!origin) return;
-	const deed = event as Deed;
+	const deed = (names.length > 0 ? { ...event, names } : event) as Deed;
 	const { seq, t } = origin;
 	const earlier = view.action?.seq === seq ? view.action.deeds : [];
 	// A command that keeps running mustn't displace a later action.
@@ -64,10 +76,25 @@ export function reduceActions(view: ClusterView, event: SeenEvent): void {
 	};
 }
 
+function namesIn(event: SeenEvent, { lastSpecs, images }: ClusterView): string[] {
+	if (event.type === 'image.list') return builtImages(event.images, images.machines.get(event.where));
+	const before = event.type === 'service.change' && lastSpecs.get(event.service.id);
+	if (!before) return [];
+	const differs = (key: keyof ServiceSummary): boolean =>
+		JSON.stringify(before[key]) !== JSON.stringify(event.service[key]);
+	return [...changedSettings(before, event.service), ...(differs('updateConfig') ? ['update_config'] : [])];
+}
+
+/** An image that was built or tagged on a machine has no digest until it's pushed. */
+function builtImages(after: readonly ImageName[], before: readonly ImageName[] = []): string[] {
+	const local = (all: readonly ImageName[]): string[] => all.filter(({ digest }) => digest === '').map(imageName);
+	return local(after).filter((name) => !local(before).includes(name));
+}
+
 /** Returns the action that an event is a deed of, if any. */
 function originOf(
 	event: SeenEvent,
-	{ commands, action, machines }: ClusterView
+	{ commands, action, machines, images }: ClusterView
 ): { seq: number; t: number } | undefined {
 	const running = (fits: (command: CommandView) => boolean): { seq: number; t: number } | undefined => {
 		const command = commands.findLast((one) => one.code === undefined && fits(one));
@@ -86,7 +113,14 @@ function originOf(
 			// Only a machine's own command makes it join or leave.
 			if (machines.get(event.where)?.swarm === event.state) return undefined;
 			return running(({ hasWritten, machine }) => hasWritten === true && machine === event.where);
+		case 'image.list':
+			if (builtImages(event.images, images.machines.get(event.where)).length === 0) return undefined;
+			return running(({ hasWritten, machine }) => hasWritten === true && machine === event.where);
+		case 'image.transfer':
+			return running(({ hasWritten, machine }) => hasWritten === true && machine === event.where);
 		case 'container': {
+			if (event.taskId === '' && event.state === 'running')
+				return running(({ hasEntered, machine }) => hasEntered === true && machine === event.where);
 			if (event.taskId === '' || (event.state !== 'exited' && event.state !== 'paused')) return undefined;
 			const command = running((one) => one.hasWritten === true && !one.hasEntered && one.machine === event.where);
 			// While a command waits for a service to converge, it's Swarm that stops containers.
@@ -122,7 +156,7 @@ function subjectOfDeed(deed: Deed, view: ClusterView): Partial<Subject> {
 		case 'node.spec':
 			return { machines: [deed.node.hostname] };
 		case 'container':
-			return { services: [serviceOfTask(deed.name)] };
+			return deed.taskId === '' ? {} : { services: [serviceOfTask(deed.name)] };
 		case 'journey': {
 			const [first] = deed.hops;
 			return deed.from.kind !== 'container' && first?.to?.machine && first.port > 0 ? { ports: [first.port] } : {};
@@ -132,6 +166,8 @@ function subjectOfDeed(deed: Deed, view: ClusterView): Partial<Subject> {
 		case 'net.firewall':
 			return { machines: [deed.where] };
 		case 'object.change':
+		case 'image.list':
+		case 'image.transfer':
 		case 'engine.swarm':
 			return {};
 	}

@@ -2,7 +2,8 @@ import type { ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import { groupBy } from '../group-by.ts';
 import { standingOf } from '../lifetime.ts';
-import { templateKey } from '../versions.ts';
+import { digestOn } from '../reducers/images.ts';
+import { shortImage, templateKey } from '../versions.ts';
 
 /** How long a task failure stays visible if the service has recovered, and the user doesn't move on. */
 const STAYS_MS = 60_000;
@@ -17,11 +18,17 @@ export function isGivenUp(task: TaskSummary, { mode, replicas }: ServiceSummary,
 	return desired === 'remove';
 }
 
+const hasImageNow = ({ err, image, nodeId }: TaskSummary, view: ClusterView): boolean =>
+	err.includes('No such image') &&
+	!image.includes('@') &&
+	digestOn(view.images, view.machineOfNode(nodeId), shortImage(image)) !== undefined;
+
 /**
  * Returns the failed tasks that are still relevant to a service. A failure is dropped when:
  * - a newer version is deployed, unless that's a rollback,
  * - a replacement starts on the same node,
  * - its slot has been removed,
+ * - its node has got the image that it lacked,
  * - a replacement has started on another node, and it's over a minute old or the user has moved on, or
  * - it's only reported after its replacement has started, as when a lost node comes back.
  */
@@ -42,7 +49,7 @@ export function currentFailures(
 	const slotOf = ({ slot, nodeId }: TaskSummary): string => (slot > 0 ? String(slot) : nodeId);
 	const slots = groupBy(tasks, slotOf);
 	return [...failed].filter((task) => {
-		if (isGivenUp(task, service, view)) return false;
+		if (isGivenUp(task, service, view) || hasImageNow(task, view)) return false;
 		const failure = { t: task.stateAt, seq: view.seqOf(`task ${task.id}`) ?? Infinity };
 		const holds = view.now - task.stateAt <= STAYS_MS;
 		const isRecent = (isProblem: boolean): boolean =>

@@ -24,7 +24,7 @@ import { isRunning, runningContainers, runningTasks } from '../running.ts';
 import { blockingSettings, fullNetworkOf, type FullNetwork, type Setting } from '../diagnosis/settings.ts';
 import { shortNames } from '../stacks.ts';
 import { isEnded, isWanted } from '../task-states.ts';
-import { isUpdating, shortImage, Versions } from '../versions.ts';
+import { isUpdating, shortImage, Versions, type Difference } from '../versions.ts';
 import { visitorsStrips, type VisitorsStrip } from '../requests/visitors.ts';
 import { volumesOn, type VolumeMark } from './volumes.ts';
 import { sidesOf } from '../sides.ts';
@@ -103,6 +103,7 @@ export interface SlotCell {
 	/** Labels of the slot's desired and current version. Both are '' if versions aren't shown. */
 	wantedVersion: string;
 	version: string;
+	difference?: Difference | undefined;
 	/** True if the slot's task is running the service's current version. */
 	isUpdated: boolean;
 	/** True while the slot is being updated. */
@@ -198,6 +199,7 @@ export interface TaskMark {
 	container: string;
 	/** The task's version label, or '' if versions aren't shown. */
 	version: string;
+	difference?: Difference | undefined;
 	/** True if the task has its service's current version. */
 	isNewVersion: boolean;
 	/** The task that this one replaces, if any. `node` is '' if it's unknown. */
@@ -481,7 +483,14 @@ function splitHistory(
 	const isCurrent = (mark: TaskMark): boolean => !isEnded(mark.state) || done.has(mark.id);
 	const current = marks.filter(isCurrent);
 	const ended = marks.filter((mark) => !isCurrent(mark)).sort((a, b) => b.since - a.since || (a.id < b.id ? -1 : 1));
-	const shown = ended.filter(({ id }) => failures.has(id)).slice(0, FAILURES_SHOWN);
+	// A node that rejects a service's tasks again and again only shows the last of them.
+	const isRepeated = (mark: TaskMark, i: number, all: TaskMark[]): boolean =>
+		mark.state === 'rejected' &&
+		all.slice(0, i).some(({ service, err }) => service === mark.service && err === mark.err);
+	const shown = ended
+		.filter(({ id }) => failures.has(id))
+		.filter((mark, i, all) => !isRepeated(mark, i, all))
+		.slice(0, FAILURES_SHOWN);
 	const history = ended.filter((mark) => !shown.includes(mark));
 	const byPlace = (a: TaskMark, b: TaskMark): number =>
 		a.order - b.order || a.slot - b.slot || b.createdAt - a.createdAt || (a.id < b.id ? -1 : 1);
@@ -521,6 +530,7 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 		digest: shortDigest({ digest: task.image.split('@')[1] ?? '' }),
 		container: shortId(task.containerId),
 		version: versions?.labelOf(task) ?? '',
+		difference: versions?.differenceOf(task),
 		isNewVersion: service !== undefined && versions?.isWanted(task) === true,
 		replaces: replaced && {
 			id: replaced.id,
@@ -589,6 +599,7 @@ function bandOf(
 			running: (bySlot.get(key) ?? []).some(runs),
 			wantedVersion: versions.wanted,
 			version: task ? versions.labelOf(task) : '',
+			difference: task && versions.differenceOf(task),
 			isUpdated: task?.state === 'running' && versions.isWanted(task),
 			underWay:
 				updating &&

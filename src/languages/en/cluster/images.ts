@@ -7,10 +7,11 @@ import { count } from './phrases.ts';
 export const images = {
 	title: 'Images',
 	none: 'No images',
-	/** Shown instead of a digest for an image that hasn't been pushed. */
 	/** Follows the name of an image whose tag has been pushed again. */
 	age: { old: 'old', new: 'new' },
+	/** Shown instead of a digest for an image that hasn't been pushed. */
 	notPushed: 'not pushed',
+	local: 'built here',
 	more: (n: number): string => `and ${n} more`,
 	registry: 'Registry',
 	registryOn: (machine: string): string => `Registry on ${machine}`,

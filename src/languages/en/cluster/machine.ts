@@ -1,6 +1,7 @@
+import type { RequestSummary } from '../../../core/view/requests/request-summary.ts';
 import { isUnnoticed, type MachineMark } from '../../../core/view/machine-mark.ts';
 import { stateOf } from '../../../core/view/text/common.ts';
-import { listSome } from './phrases.ts';
+import { list, listSome } from './phrases.ts';
 
 export const machine = {
 	kind: { manager: 'manager', worker: 'worker' },
@@ -24,7 +25,20 @@ export const machine = {
 		justNow: 'Just now',
 		dated: (age: string, text: string): string => `${age}: ${text}`,
 		and: '. ',
-		more: (text: string): string => `${text}, and more`,
+		several: (services: readonly string[], what: string): string => `${list(services)} were ${what}`,
+		changed: (service: string, settings: readonly string[]): string =>
+			`The ${list(settings)} ${settings.length === 1 ? 'setting' : 'settings'} of ${service} ${settings.length === 1 ? 'was' : 'were'} changed`,
+		built: (images: readonly string[], name: string): string =>
+			`The ${images.length === 1 ? 'image' : 'images'} ${list(images)} ${images.length === 1 ? 'was' : 'were'} created on ${name}`,
+		pushed: (image: string, name: string): string => `${name} pushed the image ${image}`,
+		pulled: (image: string, name: string): string => `${name} pulled the image ${image}`,
+		started: (container: string, name: string): string => `The container ${container} was started on ${name}`,
+		ended({ address, outcome, status, receiver }: RequestSummary): string {
+			const request = `Your request to ${address}`;
+			if (status >= 400) return `${request} failed with status ${status}`;
+			if (outcome === 'failed') return `${request} failed`;
+			return `${request} ${outcome === 'connected' ? 'got through' : `was answered${receiver ? ` by ${receiver.name}` : ''}`}`;
+		},
 		sent: (address: string): string => `You sent a request to ${address}`,
 		joined: (name: string): string => `${name} joined the swarm`,
 		left: (name: string): string => `${name} left the swarm`,

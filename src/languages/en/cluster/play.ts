@@ -42,6 +42,8 @@ export const play = {
 	guess: ['your guess'],
 	/** @param age how long ago the result came, if it isn't fresh */
 	why: (age?: string): string => (age ? `Why, ${age}` : 'Why'),
+	/** The heading above what the scheduler found for one task. */
+	placing: (task: string): string[] => [`Before ${task} was placed`, `Before ${task}`, 'Why'],
 	happened: ['this one'],
 	about: (name: string, words: string): string => `${name}: ${words}`,
 	/** Puts one of the scheduler's verdicts into the past, because the rows have changed since it counted. */

@@ -5,7 +5,7 @@ import type { FullNetwork } from '../../../core/view/diagnosis/settings.ts';
 import type { Reservations } from '../../../core/view/replicas/constraints.ts';
 import { amountText, freeText, reservedText, resourceText, sideLetter } from '../../../core/view/text/findings.ts';
 import type { Rule } from '../../../core/view/replicas/rules.ts';
-import { tagOf } from '../../../core/view/versions.ts';
+import { tagOf, withoutNumber, type Difference } from '../../../core/view/versions.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import { groupByState, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
@@ -60,13 +60,19 @@ export const replicas = {
 	rule,
 	rulesSentence: ({ name, rules }: ServiceBand): string => `Rules for ${name}: ${rules.map(rule).join(', ')}.`,
 	pending: (tasks: number): string => `${tasks} pending`,
+	/** Says that the scheduler has found no node, and briefly why, if there are reasons. */
+	noNode: (reasons: readonly string[]): string => `no node fits${reasons.length > 0 ? ` (${reasons.join('; ')})` : ''}`,
+	dated: (words: string, ms: number): string => `${words}, ${lasting(ms)} ago`,
+	availability: { drain: ['Drain: takes no tasks', 'Drain'], pause: ['Pause: takes no new tasks', 'Pause'] },
 	countPending: ({ running, wanted }: ServiceBand): string => `${running} of ${wanted}, pending`,
 	/** Follows the count of a service that has old copies. */
 	oldCopies: (tasks: number): string => `and ${count(tasks, 'old copy', 'old copies')}`,
 	twiceSentence: ({ name, node }: TaskMark): string =>
 		`${name} is running twice: an old copy is still running on ${node}, which the managers can't reach.`,
 	/** Returns a task's version label, or which of a tag's images it has. */
-	version: ({ version, imageAge, image }: TaskMark): string => (imageAge ? `${imageAge} :${tagOf(image)}` : version),
+	version: ({ version, difference, imageAge, image }: TaskMark): string =>
+		imageAge ? `${imageAge} :${tagOf(image)}` : replicas.versionName(version, difference),
+	versionName: (label: string, difference?: Difference): string => difference ?? withoutNumber(label),
 	verdict,
 	chosen,
 	refusedFor: (task: string, reason: string): string => `not for ${task}: ${reason}`,
@@ -243,7 +249,7 @@ export const replicas = {
 	},
 	/** Returns a task's state, with its version and health if it has them. */
 	tally: (task: TaskMark): string =>
-		`${task.stopping ? 'stopping' : replicas.state[task.state]}${task.version && ` ${task.version}`}${task.health && ` (${replicas.health[task.health]})`}`,
+		`${task.stopping ? 'stopping' : replicas.state[task.state]}${task.version && ` ${replicas.versionName(task.version, task.difference)}`}${task.health && ` (${replicas.health[task.health]})`}`,
 	/** Returns the status line at the top of a task's menu. */
 	status(task: TaskMark, now: number): string {
 		const age = lasting(now - task.since);

@@ -9,6 +9,7 @@ export const images: ClusterTexts['images'] = {
 	none: '没有镜像',
 	age: { old: '旧版', new: '新版' },
 	notPushed: '未推送',
+	local: '本机构建',
 	more: (n: number): string => `还有 ${n} 个`,
 	registry: '镜像仓库',
 	registryOn: (machine) => `${machine} 上的镜像仓库`,

@@ -15,7 +15,19 @@ export const machine: ClusterTexts['machine'] = {
 		justNow: '刚才',
 		dated: (age, text) => `${age}：${text}`,
 		and: '；',
-		more: (text) => `${text}，还有其他操作`,
+		several: (services, what) =>
+			`服务 ${services.join('、')} ${{ created: '已创建', removed: '已删除', scaled: '的副本数已调整', 'rolled back': '已回滚' }[what] ?? '已更新'}`,
+		changed: (service, settings) => `服务 ${service} 的 ${settings.join('、')} 设置已修改`,
+		built: (images, name) => `${name} 上生成了镜像 ${images.join('、')}`,
+		pushed: (image, name) => `${name} 推送了镜像 ${image}`,
+		pulled: (image, name) => `${name} 拉取了镜像 ${image}`,
+		started: (container, name) => `${name} 上启动了容器 ${container}`,
+		ended({ address, outcome, status, receiver }) {
+			const request = `你发往 ${address} 的请求`;
+			if (status >= 400) return `${request}失败了，状态码是 ${status}`;
+			if (outcome === 'failed') return `${request}失败了`;
+			return `${request}${outcome === 'connected' ? '连接成功' : `得到了${receiver ? ` ${receiver.name} 的` : ''}响应`}`;
+		},
 		sent: (address) => `你向 ${address} 发送了请求`,
 		joined: (name) => `${name} 加入了集群`,
 		left: (name) => `${name} 离开了集群`,

@@ -37,6 +37,7 @@ export const play: ClusterTexts['play'] = {
 	choose: (name) => `预测 ${name}`,
 	guess: ['你的预测'],
 	why: (age) => (age ? `原因（${age}）` : '原因'),
+	placing: (task) => [`分配 ${task} 之前`, `${task} 之前`, '原因'],
 	happened: ['就是它'],
 	about: (name, words) => `${name}：${words}`,
 	past: (verdict) => verdict.replace(/已有/g, '当时有'),

@@ -3,7 +3,7 @@ import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas/replicas.ts';
 import { amountText, freeText, reservedText, resourceText, sideLetter } from '../../../core/view/text/findings.ts';
 import type { Rule } from '../../../core/view/replicas/rules.ts';
-import { tagOf } from '../../../core/view/versions.ts';
+import { tagOf, withoutNumber } from '../../../core/view/versions.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { groupByState, MAX_NAMES, STATES } from '../../../core/view/text/common.ts';
@@ -50,11 +50,18 @@ export const replicas: ClusterTexts['replicas'] = {
 	rule,
 	rulesSentence: ({ name, rules }) => `服务 ${name} 的规则：${rules.map(rule).join('，')}。`,
 	pending: (tasks) => `${tasks} 个任务等待中`,
+	noNode: (reasons) => `没有合适的节点${reasons.length > 0 ? `（${reasons.join('；')}）` : ''}`,
+	dated: (words, ms) => `${words}，${lasting(ms)}前`,
+	availability: { drain: ['Drain：不运行任务', 'Drain'], pause: ['Pause：不接收新任务', 'Pause'] },
 	countPending: ({ running, wanted }) => `${running}/${wanted}，等待中`,
 	oldCopies: (tasks) => `另有 ${tasks} 个旧副本`,
 	twiceSentence: ({ name, node }) => `${name} 同时运行着两份：管理节点联系不上 ${node}，那里的旧副本仍在运行。`,
-	version: ({ version, imageAge, image }) =>
-		imageAge ? `${imageAge === 'old' ? '旧' : '新'}版 :${tagOf(image)}` : version,
+	version: ({ version, difference, imageAge, image }) =>
+		imageAge ? `${imageAge === 'old' ? '旧' : '新'}版 :${tagOf(image)}` : replicas.versionName(version, difference),
+	versionName: (label, difference) =>
+		difference
+			? { 'old settings': '旧设置', 'new settings': '新设置', 'old image': '旧镜像', 'new image': '新镜像' }[difference]
+			: withoutNumber(label),
 	verdict,
 	chosen,
 	refusedFor: (task, reason) => `${task} 不能放在这里：${reason}`,
@@ -102,7 +109,7 @@ export const replicas: ClusterTexts['replicas'] = {
 			rollback_started: ['正在回滚', '到'],
 			rollback_paused: ['回滚已暂停', '，目标是']
 		}[update.state] ?? [update.state, ''];
-		const parts = [update.image === '' ? name : `${name}${to} ${update.image}`];
+		const parts = [update.image === '' ? name : `${name}${to}${/^[!-~]/.test(update.image) ? ' ' : ''}${update.image}`];
 		if (update.config && !update.state.endsWith('paused')) {
 			const { parallelism, delayMs, order } = update.config;
 			parts.push(batch(parallelism, update.state.startsWith('rollback') ? '回滚' : '更新'));
@@ -211,7 +218,7 @@ export const replicas: ClusterTexts['replicas'] = {
 		return `${task.name}${where}，${replicas.tally(task)}`;
 	},
 	tally: (task: TaskMark): string =>
-		`${task.stopping ? '正在停止' : replicas.state[task.state]}${task.version && ` ${task.version}`}${task.health && `（${replicas.health[task.health]}）`}`,
+		`${task.stopping ? '正在停止' : replicas.state[task.state]}${task.version && ` ${replicas.versionName(task.version, task.difference)}`}${task.health && `（${replicas.health[task.health]}）`}`,
 	status(task: TaskMark, now: number): string {
 		const age = lasting(now - task.since);
 		if (task.state === 'missing' || task.stopping) return replicas.tally(task);

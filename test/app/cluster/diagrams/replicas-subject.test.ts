@@ -6,8 +6,10 @@ import { sceneOf, type SceneOptions } from '../../../../src/app/cluster/diagrams
 import { standingOfReasons, type Asked } from '../../../../src/app/cluster/play/step-margin.ts';
 import type { Prediction } from '../../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
+import { lastActionIn } from '../../../../src/core/view/last-action.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
 import { NO_SUBJECT, type Subject } from '../../../../src/core/view/subject.ts';
+import { actionWordings } from '../../../../src/languages/narration/action-text.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { replicasText } from '../../../../src/languages/narration/replicas-text.ts';
 import { Story } from '../../../core/view/story.ts';
@@ -189,5 +191,47 @@ describe('with nine machines in two zones', () => {
 					pictures++;
 				}
 		console.log(`${pictures} pictures`);
+	});
+});
+
+describe('in words that a stranger knows', () => {
+	const actionOf = ({ world: { view, sim } }: Story, hidesWhy = false): string | undefined => {
+		const action = lastActionIn(view, sim.now);
+		return action && actionWordings(action, sim.now, 'en', hidesWhy, true)[0];
+	};
+
+	it('says that no node fits, and why only if that may be told', () => {
+		const story = Story.swarm(1, 1).do(create('web')).do(create('api', '--constraint node.hostname==wrk1'));
+		story.do('docker node update --availability drain wrk1', 20);
+		expect(wordsIn(layoutOf(story, about('web')))).toContain('no node fits (wrk1: drained)');
+		expect(wordsIn(layoutOf(story, about('web')))).toContain('Drain: takes no tasks');
+		expect(wordsIn(layoutOf(story, { ...about('api'), hidesDiagnosis: true }))).toMatch(/no node fits(?! \()/);
+	});
+
+	it('tells versions with one image apart by their settings, and names the setting without its value', () => {
+		const story = Story.swarm(1, 1).do(create('web', '--replicas 2 --update-delay 60s'));
+		story.do('docker service update -d --env-add PASSWORD=hunter2 web', 8);
+		const words = wordsIn(layoutOf(story, about('web')));
+		expect([words.includes('old settings'), words.includes('new settings'), words.includes('#')]).toEqual([
+			true,
+			true,
+			false
+		]);
+		expect(actionOf(story)).toBe('Just now: The environment setting of web was changed');
+	});
+
+	it('shows one rejection on a node, however often it was tried', () => {
+		const story = Story.swarm(1, 0).do('docker service create -d --name web --replicas 3 nothing:v1', 30);
+		expect(tasksIn(layoutOf(story)).filter(({ task }) => task.state === 'rejected')).toHaveLength(1);
+	});
+
+	it('names requests with their outcome, containers, images and all services of a command', () => {
+		const story = Story.swarm(1, 0).do(create('web', '-p 8080:80')).do(create('api')).do('curl mgr1:8080', 2);
+		expect(actionOf(story)).toBe('Just now: Your request to mgr1:8080 was answered by web.1');
+		expect(actionOf(story, true)).toBe('Just now: You sent a request to mgr1:8080');
+		expect(actionOf(story.do('docker run -d --name one nginx', 5))).toContain('The container one was started on mgr1');
+		expect(actionOf(story.do('docker commit one mine:v1', 3))).toContain('The image mine:v1 was created on mgr1');
+		const { view, sim } = story.do('docker service rm web api', 2).world;
+		expect(actionWordings(lastActionIn(view, sim.now)!, sim.now, 'en')).toContain('Just now: web and api were removed');
 	});
 });

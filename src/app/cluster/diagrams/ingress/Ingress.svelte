@@ -28,7 +28,7 @@
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
-	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked }));
+	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked, drawsRequests: true }));
 	/**
 	 * The request or port selected from the list. It's shown until the learner's next action or lesson step.
 	 */

@@ -35,13 +35,14 @@ export const CELL = 9;
 const PITCH = CELL + 3;
 const LINE = 13;
 const HEIGHT = { button: 30, shape: 22, least: 13 };
+const HEADING = sans(11.5, 600);
 const STRONG = sans(11, 600);
 
 const isFilled = ({ present, wanted, orMore }: DrawnShape): boolean =>
 	orMore ? present >= wanted : present === wanted;
 
 export function marginLayout(
-	{ heading, pointers, shapes }: Margin,
+	{ heading, shorter = [], pointers, shapes }: Margin,
 	frame: Frame,
 	{ play: t }: ClusterTexts
 ): MarginLayout {
@@ -96,10 +97,11 @@ export function marginLayout(
 
 	// The managers aren't about one row, so they take the first that has nothing else.
 	const spare = frame.rows.find(({ node }) => shapes.every((one) => one.node !== node.mark.machine)) ?? frame.rows[0];
+	const title = [heading, ...shorter].find((one) => widthIn(one, HEADING) <= width);
 	return {
 		heading:
-			headings.height > 0 && heading && pointers.size + shapes.length > 0
-				? [labelAt(heading, x, headings.y + headings.height / 2 - 1, sans(11.5, 600), 'quiet')]
+			headings.height > 0 && title && pointers.size + shapes.length > 0
+				? [labelAt(title, x, headings.y + headings.height / 2 - 1, HEADING, 'quiet')]
 				: [],
 		pointers: [...pointers].flatMap(([machine, pointer]) => {
 			const row = rowOf(frame, machine);

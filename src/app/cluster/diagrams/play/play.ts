@@ -23,6 +23,8 @@ export interface DrawnShape extends GoalShape {
 /** What a lesson's step puts beside the rows. */
 export interface Margin {
 	heading: string;
+	/** Alternatives for a narrow margin, longest first. */
+	shorter?: readonly string[];
 	/** By machine. */
 	pointers: ReadonlyMap<string, Pointer>;
 	/** The replicas that can be chosen, by name. */

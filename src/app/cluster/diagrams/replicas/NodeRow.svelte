@@ -21,6 +21,9 @@
 		patterns: string;
 	}
 
+	/** The look of reservations on a machine that isn't running. */
+	const IDLE = { fill: 'var(--ink-2)', soft: 'var(--sunk)', pattern: undefined };
+
 	let { row, head, texts, moves, reduced, patterns }: Props = $props();
 	let { scene, meter, sign } = $derived(row);
 	let { mark } = $derived(scene.node);
@@ -36,7 +39,7 @@
 			<g transform={translate(meter)} data-meter>
 				<rect class="trough" width={meter.width} height={meter.height} />
 				{#each meter.parts as { x, width, order }, i (i)}
-					{@const { fill, soft, pattern } = serviceStyle(order)}
+					{@const { fill, soft, pattern } = mark.condition === 'up' ? serviceStyle(order) : IDLE}
 					{#if isLarge}
 						<rect {x} {width} height={meter.height} style:fill={soft} style:stroke={fill} />
 					{:else}

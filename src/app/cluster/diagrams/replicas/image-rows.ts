@@ -42,13 +42,14 @@ const NAME = mono(11, 500);
 const MAX_IMAGES = 4;
 
 export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
-	/** @param isShort true to leave out the registry's address */
-	function imageChips(all: readonly ImageName[], most: number, where: string, width: number, isShort: boolean): Chip[] {
+	const pushed = new Set(view.registries.flatMap(({ images }) => images.map(lastName)));
+	function imageChips(all: readonly ImageName[], most: number, where: string, width: number): Chip[] {
 		const shown = all.slice(0, most).map((image, i) => {
-			const name = isShort ? lastName(image) : imageName(image);
+			const name = lastName(image);
 			const age = ageOfImage(view, image);
-			const detail =
-				image.digest === '' ? t.notPushed : age === 'other' ? `@${shortDigest(image)}` : age ? t.age[age] : '';
+			// The image that was tagged for a registry also keeps the name that it was built with.
+			const local = name === imageName(image) && pushed.has(name) ? t.local : t.notPushed;
+			const detail = image.digest === '' ? local : age === 'other' ? `@${shortDigest(image)}` : age ? t.age[age] : '';
 			return chip(`${where} ${i}`, 'image', t.label(image, where), [name, NAME], detail, width);
 		});
 		const more = all.length - shown.length;
@@ -62,19 +63,14 @@ export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): Imag
 					chip(`${machine} login ${i}`, 'key', t.loginSentence(login), [t.login(login)[wording]!, sans(11)], '', width)
 				);
 			return [
-				[...imageChips(images, MAX_IMAGES, machine, width, false), ...logins(0)],
-				...[MAX_IMAGES, 2, 1, 0].map((most) => [...imageChips(images, most, machine, width, true), ...logins(1)])
+				[...imageChips(images, MAX_IMAGES, machine, width), ...logins(0)],
+				...[MAX_IMAGES, 2, 1, 0].map((most) => [...imageChips(images, most, machine, width), ...logins(1)])
 			];
 		},
 		registries: (width) =>
 			view.registries.map((registry) => {
 				const images = registry.images.toReversed();
-				return sheetOf(
-					registry,
-					imageChips(images, MAX_IMAGES, t.where(registry), width - 2 * SHEET_PAD, true),
-					width,
-					t
-				);
+				return sheetOf(registry, imageChips(images, MAX_IMAGES, t.where(registry), width - 2 * SHEET_PAD), width, t);
 			})
 	};
 }

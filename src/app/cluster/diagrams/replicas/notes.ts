@@ -2,6 +2,7 @@
 import { isLost, type Arrow, type Moment } from '../../../../core/view/moments/story.ts';
 import type { Placement } from '../../../../core/view/reducers/placements.ts';
 import type { NodeRow, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas/replicas.ts';
+import { isEnded } from '../../../../core/view/task-states.ts';
 import { commandText } from '../../../../core/view/text/trace-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Tone } from '../layout/labels.ts';
@@ -84,6 +85,7 @@ export function newsOf(
 		const [task] = tasks;
 		const choice = moment.isDecision && task?.placement?.choice;
 		if (choice) {
+			if (isEnded(task.state)) continue;
 			const wordings = texts.replicas.chosen(task.shortName, choice);
 			return { note: { wordings, tone: 'good', sign: 'yes' }, traffic: 'to machine', task };
 		}

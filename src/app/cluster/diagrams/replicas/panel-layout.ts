@@ -6,6 +6,7 @@ import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ServiceBand, SlotCell } from '../../../../core/view/replicas/replicas.ts';
 import { timeLeft } from '../../../../core/view/replicas/explained-task.ts';
 import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
+import { refusalsIn } from '../../../../core/view/text/findings.ts';
 import { errorText } from '../../../../core/view/text/trace-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { TaskStyle } from '../glyphs/task-style.ts';
@@ -165,6 +166,8 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 				const pending = scene.waiting.filter(({ task }) => task.service === band.name && task.state === 'pending');
 				if (card.hasNotes && pending.some(({ words }) => words.length === 0))
 					lines.add(texts.replicas.pending(pending.length), sans(11, 600), 'ink', { indent: SWATCH });
+				const noNode = detail.hasNotes && noNodeNote(band, scene, card, texts);
+				if (noNode) lines.add(noNode, sans(11), 'bad', { indent: SWATCH });
 				if (card.hasNotes)
 					for (const [text, font] of problemsOf(band, scene, card, texts))
 						lines.add(text, font, 'bad', { indent: SWATCH });
@@ -278,7 +281,7 @@ function summary(
 	const isSmall = detail.size === 'small';
 	const [nameFont, countFont] = [mono(isLarge ? 14 : px, isSmall ? 500 : 600), sans(px, 600)];
 	const tone = isSmall ? 'quiet' : 'ink';
-	const spelledOut = detail.cells === 'below' && band.mode === 'replicated' ? [t.run(band)] : [];
+	const spelledOut = detail.cells === 'below' && band.mode === 'replicated' && !band.isUnnoticed ? [t.run(band)] : [];
 	const doubt = isDoubtful(band, scene) && !detail.hasNotes ? '?' : '';
 	// A small card has no line of its own for the word.
 	const isUnsaid =
@@ -299,7 +302,9 @@ function summary(
 	const middle = lines.y - detail.line / 2;
 	const finished = band.slots.filter(({ state }) => state === 'complete').length;
 	const isShort = band.running + finished < band.wanted && !band.mode.endsWith('-job');
-	lines.labels.push(labelAt(count, right - countWidth, middle, countFont, isShort ? 'bad' : tone));
+	lines.labels.push(
+		labelAt(count, right - countWidth, middle, countFont, isShort ? 'bad' : band.isUnnoticed ? 'quiet' : tone)
+	);
 
 	const cells: PlacedService['cells'] = [];
 	const size = CELL[detail.cells];
@@ -350,13 +355,17 @@ function summary(
 		lines.y += 2;
 		const nextIn = timeLeft(band.update.nextAt, scene);
 		const countdown = nextIn > 0 && t.nextIn(nextIn).find((one) => widthIn(one, sans(11, 600)) <= room);
-		const states = t.updateStates(band.update, band.slots[0]?.wantedVersion ?? '');
+		const { image, isRollback } = band.update;
+		const wanted = band.slots[0]?.wantedVersion ?? '';
+		const aim = band.slots.find(({ version }) => version === wanted)?.difference;
+		const settings = image === '' ? (`${isRollback ? 'old' : 'new'} settings` as const) : undefined;
+		const states = t.updateStates(band.update, wanted && t.versionName(wanted, settings ?? aim));
 		const state = states.find((one) => widthIn(one, sans(11, 600)) <= room) ?? states.at(-1)!;
 		const said = !countdown ? [state] : detail.cells === 'below' ? [state, countdown] : [countdown];
 		for (const text of said) lines.add(text, sans(11, 600), isPaused ? 'bad' : 'ink', { indent: SWATCH });
 		const versions = groupBy(
 			band.slots.filter(({ running, version }) => running && version !== ''),
-			({ version }) => version
+			({ version, difference }) => t.versionName(version, difference)
 		);
 		for (const [version, slots] of detail.cells === 'below' ? versions : []) {
 			cells.push({
@@ -378,6 +387,28 @@ function summary(
 /** Returns true if a service's count may be out of date. Without a leader, nobody records that a task has stopped. */
 const isDoubtful = ({ isUnnoticed, running }: ServiceBand, { view }: Scene): boolean =>
 	isUnnoticed || (view.isOld && running > 0);
+
+/** Says that no node suits a service's task. The rows give the subject's reasons, so only a small card has its own. */
+function noNodeNote(
+	{ name }: ServiceBand,
+	scene: Scene,
+	card: Card,
+	{ replicas: t }: ClusterTexts
+): string | undefined {
+	const { view, isAsked, isStill, hidesReasons } = scene;
+	const task = view.waiting.find(
+		({ service, state, placement, err }) =>
+			service === name && state === 'pending' && (placement ? !placement.choice : err.startsWith('no suitable node'))
+	);
+	if (!task || isAsked || isStill) return undefined;
+	if (hidesReasons) return t.noNode([]);
+	if (card.size !== 'small') return task.placement && t.noNode([]);
+	const findings = task.placement?.nodes ?? [];
+	const allowed = findings.filter((one) => refusalsIn(one).every(({ filter }) => filter !== 'constraint'));
+	const reasons = (allowed.length > 0 ? allowed : findings).map((one) => t.verdict(one, undefined, name).at(-1)!);
+	const only = allowed.length === 1 && view.nodeRows.find(({ mark }) => mark.nodeId === allowed[0]!.nodeId);
+	return t.noNode(only ? [t.tagged([only.mark.machine], reasons[0]!)] : [...new Set(reasons)].slice(0, 2));
+}
 
 /** Returns what keeps a service from running, unless the rows say so. */
 function problemsOf(

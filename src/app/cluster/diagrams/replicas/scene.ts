@@ -181,7 +181,7 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 			tasks,
 			message: remark?.note,
 			news: news?.note,
-			status: statusOf(node, timeLeft(node.downAt, { now, isAsked }), texts),
+			status: statusOf(node, timeLeft(node.downAt, { now, isAsked }), view.isOld, texts),
 			traffic: (remark ?? news)?.traffic,
 			lacking: isShort ? ((stuck ?? explained)?.reserved?.[node.reservations!.resource] ?? 0) : 0,
 			emphasis: isSubject ? 'subject' : isFocused && !isInvolved ? 'dim' : 'usual'
@@ -208,9 +208,9 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 const isRefused = ({ state, placement }: TaskMark): boolean =>
 	state === 'pending' && placement?.choice === undefined && placement !== undefined;
 
-/** Returns true if a task needs a word even while it's small. A lost task's row already says what has happened. */
-const isInTrouble = ({ state, health, copy }: TaskMark): boolean =>
-	copy === 'old' || health === 'unhealthy' || ['pending', 'failed', 'rejected'].includes(state);
+/** Returns true if a task needs a word even while it's small. The row of one that's lost with its machine says so. */
+const isInTrouble = ({ state, health, lost }: TaskMark): boolean =>
+	lost === 'runs' || health === 'unhealthy' || ['pending', 'failed', 'rejected'].includes(state);
 
 /** @param isStill true to leave out what the task's look already says, because a still has its own subject */
 function isUnusual(
@@ -237,19 +237,36 @@ function wordsOf(
 	// An exit code from a while ago says so. Its age moves in steps, so that the box keeps its width.
 	const age = Math.floor((now - task.since) / FRESH_MS) * FRESH_MS;
 	const isDated = !isStill && age > 0 && task.state === 'failed' && task.health === '';
-	const states = [...(isDated ? [t.line(task, task.since + age)] : []), ...t.states(task, now)];
+	const plain = t.states(task, now);
+	const isOldRejection = !isStill && age > 0 && task.state === 'rejected';
+	const rejections = isOldRejection ? plain.map((words) => t.dated(words, age)) : [];
+	const states = [...(isDated ? [t.line(task, task.since + age)] : []), ...rejections, ...plain];
 	const last = states.at(-1)!;
 	const word = tag.toLowerCase();
 	return word === '' || word === last ? states : [`${word}${comma}${last}`, word];
 }
 
-/** @param downIn the virtual ms until the node is marked Down, or 0 if there's no countdown */
-function statusOf({ mark, link }: NodeRow, downIn: number, { machine, replicas }: ClusterTexts): string[][] {
+/**
+ * @param downIn the virtual ms until the node is marked Down, or 0 if there's no countdown
+ * @param isLeaderless true if there's no leader that could notice anything
+ */
+function statusOf(
+	{ mark, link }: NodeRow,
+	downIn: number,
+	isLeaderless: boolean,
+	{ machine, replicas }: ClusterTexts
+): string[][] {
 	const isMember = mark.state !== 'none';
 	const silence = downIn > 0 ? replicas.downIn(downIn) : [machine.unnoticed];
 	return [
-		...(mark.state === 'down' ? [['Down']] : isUnnoticed(mark) || link === 'network' ? [silence] : []),
-		...(isMember && mark.availability !== 'active' ? [[mark.availability === 'drain' ? 'Drain' : 'Pause']] : []),
+		...(mark.state === 'down'
+			? [['Down']]
+			: !isLeaderless && (isUnnoticed(mark) || link === 'network')
+				? [silence]
+				: []),
+		...(isMember && mark.availability !== 'active'
+			? [replicas.availability[mark.availability === 'drain' ? 'drain' : 'pause']]
+			: []),
 		...(mark.troubles ?? []).map((trouble) => [machine.broken[trouble]])
 	];
 }

@@ -142,7 +142,7 @@ export function volumeItem(
 	const { task: height, label } = density;
 	const labels: Label[] = [];
 	let end = label === 'none' ? height : CYLINDER;
-	const name = volume.kind === 'anonymous' ? t.anonymous : volume.name;
+	const names = volume.kind === 'anonymous' ? [t.kind.anonymous, t.anonymous] : [volume.name];
 	const append = (wordings: readonly string[], font: Font, tone: Tone): void => {
 		const text = wordings.find((one) => end + 4 + widthIn(one, font) + 4 <= most);
 		if (text === undefined) return;
@@ -150,8 +150,12 @@ export function volumeItem(
 		end = labels.at(-1)!.x + labels.at(-1)!.width;
 	};
 	if (label === 'name') {
-		append([name], mono(11, 500), 'ink');
-		append([t.facts(volume), t.content(volume.content)], sans(11), 'quiet');
+		append(names, mono(11, 500), 'ink');
+		append(
+			[t.facts(volume), t.content(volume.content)],
+			volume.isNew ? sans(11, 600) : sans(11),
+			volume.isNew ? 'ink' : 'quiet'
+		);
 	}
 	return { key: `volume ${volume.name}`, volume, width: end + (labels.length > 0 ? 4 : 0), height, labels, rank: [2] };
 }

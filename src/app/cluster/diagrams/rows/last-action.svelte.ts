@@ -5,7 +5,10 @@ import { actionWordings } from '../../../../languages/narration/action-text.ts';
 import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 import type { DiagramProps } from '../diagram.ts';
 
-type Source = Pick<DiagramProps, 'source' | 'now' | 'language' | 'still'> & { hidesWhy: boolean | undefined };
+type Source = Pick<DiagramProps, 'source' | 'now' | 'language' | 'still'> & {
+	hidesWhy: boolean | undefined;
+	drawsRequests?: true;
+};
 
 class LastActionText {
 	constructor(private readonly props: () => Source) {}
@@ -15,13 +18,14 @@ class LastActionText {
 	private readonly source = $derived(this.inputs.source);
 	private readonly language = $derived(this.inputs.language);
 	private readonly hidesWhy = $derived(this.inputs.hidesWhy);
+	private readonly tellsOutcome = $derived(!this.inputs.drawsRequests);
 	private readonly isStill = $derived(this.inputs.still !== undefined);
 
 	/** One string, so that nothing is drawn again while the words stay the same. */
 	private readonly lines = $derived.by(() => {
 		const now = this.second * 1000;
 		const action = this.isStill ? undefined : lastActionIn(this.source.cluster, now);
-		return action ? actionWordings(action, now, this.language, this.hidesWhy).join('\n') : '';
+		return action ? actionWordings(action, now, this.language, this.hidesWhy, this.tellsOutcome).join('\n') : '';
 	});
 
 	/** Alternatives, longest first. Empty if there's no action, and in a story, whose moments have their own words. */
