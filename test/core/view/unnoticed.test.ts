@@ -28,7 +28,7 @@ test('a node that has left is listed as Ready for a while, and the diagram says 
 	expect(replicasText(view, 'en').sentence).toContain(
 		"The managers still list 3 of 3 as running. wrk1 has left the swarm, but the swarm hasn't noticed yet."
 	);
-	expect(replicasText(view, 'zh-CN').sentence).toContain('wrk1 已离开集群，但集群还没有发现。');
+	expect(replicasText(view, 'zh-CN').sentence).toContain('wrk1 已离开集群，但集群里记录的状态还没有更新。');
 	// mgr1 hasn't noticed the failure yet, so its view still has three running tasks.
 	const believed = replicasView(managerView(story.world.view, 'mgr1'), shapeOf);
 	expect(believed.services[0]).toMatchObject({ running: 3, isUnnoticed: false });

@@ -1,7 +1,7 @@
 /** Texts that claim nothing by themselves: titles, headings, legends, buttons, advice, and bare names and numbers. */
 export const NO_CLAIMS = [
 	/^(Replicas|Raft|Ingress|Rollout) diagram$/,
-	/^(The managers? wants?|Waiting for a node|Tasks|Visitors|Published ports|Other ports|Update|Stack \S+|Why(, .* ago)?)$/,
+	/^(The managers? wants?|Waiting for a node|Tasks|Visitors|Published ports|Other ports|Update|Stack \S+|Why(, .* ago)?|Before \S+( was placed)?)$/,
 	/^(Visitors to|Requests? to|Requests of the visitors to .*|Visitors to (port )?\S+|Port( \d+| · .*)?|Election timer, now)$/,
 	/^(Service|(Earlier|Later|Latest) change|Request or port to show|Why\?|Press a port to send a request)$/,
 	/^(waiting|pulling|not listening yet|listening|running|stopping|gets requests|version that gets replaced|check .*)$/,

@@ -1,5 +1,5 @@
 // Claims about what has happened. In a diagram they're dated, and in the line they must be the latest of their kind.
-import { claim, type Claim } from './claim.ts';
+import { claim, namesIn, type Claim } from './claim.ts';
 import type { Reality } from './reality.ts';
 
 const AGE = String.raw`^(?:(Just now|\d+ (?:second|minute)s? ago): )?`;
@@ -40,6 +40,17 @@ export const PAST_CLAIMS: Claim[] = [
 	}),
 	claim('action', new RegExp(`${AGE}The (\\S+) settings were updated$`), (real, [age, name]) =>
 		hasChanged(real, age, name, 'updated')
+	),
+	claim('action', new RegExp(`${AGE}The [\\w, ]+ settings? of (\\S+) (?:was|were) changed$`), (real, [age, name]) =>
+		hasChanged(real, age, name, 'updated')
+	),
+	claim(
+		'action',
+		new RegExp(`${AGE}((?:\\S+, )*\\S+ and \\S+) were (created|removed|updated|scaled)$`),
+		(real, [age, names, what]) => namesIn(names).every((name) => hasChanged(real, age, name, what))
+	),
+	claim('action', new RegExp(`${AGE}The container (\\S+) was started on (\\w+)$`), (real, [, name, machine]) =>
+		real.events('container').some((one) => one.name === name && one.where === machine && one.state === 'running')
 	),
 	claim('action', new RegExp(`${AGE}(\\S+) was scaled from \\d+ to (\\d+) replicas?$`), (real, [age, name, to]) => {
 		return (

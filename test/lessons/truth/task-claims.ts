@@ -148,6 +148,9 @@ export const TASK_CLAIMS: Claim[] = [
 		/^(running|healthy|stopp\w+|pending|lost|ready|waiting|rejected|exit \d+|old copy.*|still running)$/,
 		(real, [words], at) => isTaskAt(real, at.task, '', words)
 	),
+	claim('task', /^no node fits/, (real, _, { service }) =>
+		service ? real.tasks(service).some(({ status }) => status.state === 'PENDING') : undefined
+	),
 	claim('rule', /^Rules for (\S+): only on (\w+?)(s?)(?:,|$)/, (real, [service, name, isRole]) =>
 		hasConstraint(real, service, `node.${isRole ? 'role' : 'hostname'}==${name}`)
 	),

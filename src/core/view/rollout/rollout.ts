@@ -18,7 +18,7 @@ import {
 } from './episodes.ts';
 import { hasOldImage } from '../replicas/images.ts';
 import type { Subject } from '../subject.ts';
-import { templateKey, Versions } from '../versions.ts';
+import { templateKey, Versions, withoutNumber, type Difference } from '../versions.ts';
 
 export interface RolloutViewModel {
 	/** True in a single manager's view, which has no task history to show. */
@@ -92,6 +92,7 @@ export interface TaskBar {
 	machine: string;
 	/** The task's version label, or '' if all tasks have the same version. */
 	version: string;
+	difference?: Difference | undefined;
 	/** True if the task doesn't have the version that's being rolled out. */
 	isOld: boolean;
 	/**
@@ -241,7 +242,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 			id: task.id,
 			name: task.slot > 0 ? `${shortName}.${task.slot}` : shortName,
 			machine: pending && task.slot > 0 ? '' : machine,
-			version: labelOf(history),
+			...labelOf(history),
 			isOld: templateKey(task) !== wanted,
 			outdated:
 				templateKey(task) !== wantedAtEnd
@@ -329,13 +330,16 @@ function cutBy(failures: VisitLog['failures'], bars: readonly TaskBar[]): string
 	return cutters.reduce((sum, { end }) => sum + failedAt(end!), 0) > failures.length / 2 ? cutters[0]!.name : undefined;
 }
 
-function labelsOf(service: ServiceSummary, histories: readonly TaskHistory[]): (history: TaskHistory) => string {
+function labelsOf(
+	service: ServiceSummary,
+	histories: readonly TaskHistory[]
+): (history: TaskHistory) => Pick<TaskBar, 'version' | 'difference'> {
 	// Pretend that the update is still running, so that a finished update keeps its version labels.
 	const versions = new Versions(
-		{ ...service, updateState: 'updating' },
+		{ ...service, updateState: service.updateState.startsWith('rollback') ? 'rollback_started' : 'updating' },
 		histories.map(({ task }) => task)
 	);
-	return ({ task }) => versions.labelOf(task);
+	return ({ task }) => ({ version: versions.labelOf(task), difference: versions.differenceOf(task) });
 }
 
 const isUp = ({ end, phases }: TaskBar): boolean => !end && ['listening', 'running'].includes(phases.at(-1)!.phase);
@@ -391,8 +395,13 @@ function updateOf(
 	const isChecked = histories.some(({ task, nextCheck }) => nextCheck && templateKey(task) === templateKey(aim));
 	return {
 		...((aim.updateState.startsWith('rollback') ? aim.rollbackConfig : aim.updateConfig) ?? DEFAULT_PACE),
-		old: [...new Set(bars.filter(({ isOld }) => isOld).map(({ version }) => version))],
-		wanted: bars.find(({ isOld }) => !isOld)?.version ?? '',
+		// Where the tags are the same, the changed settings tell the versions apart.
+		old: [
+			...new Set(
+				bars.filter(({ isOld, difference }) => isOld && !difference).map(({ version }) => withoutNumber(version))
+			)
+		],
+		wanted: withoutNumber(bars.find(({ isOld }) => !isOld)?.version ?? ''),
 		changed: changedSettings(before, aim),
 		hasCheck: isChecked || Boolean(aim.settings?.value.healthcheck),
 		isByHand: isManualRollback(aim)

@@ -2,6 +2,7 @@ import { isCutShort, type Wait } from '../../../core/view/reducers/task-history.
 import type { TaskBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout/rollout.ts';
 import { THIN_SPACE } from '../../../core/view/text/common.ts';
 import { batch, count, listSome } from './phrases.ts';
+import { replicas } from './replicas.ts';
 
 const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))}${THIN_SPACE}s`;
 
@@ -34,8 +35,8 @@ export const rollout = {
 		})[status],
 	update: ({ old, wanted, changed, parallelism, delayMs, order, hasCheck }: Update): string =>
 		`${wanted && old.length > 0 ? `${old.join(', ')} → ${wanted}, ` : ''}${changed.length > 0 ? `changes ${listSome(changed)}, ` : ''}${batch(parallelism)}, ${delayMs > 0 ? `delay ${seconds(delayMs)}, ` : ''}${order}, ${hasCheck ? 'with a' : 'no'} health check`,
-	cause({ name, version, machine, end, error, isFailure }: TaskBar): string {
-		const who = version ? `${name} (${version})` : name;
+	cause({ name, version, difference, machine, end, error, isFailure }: TaskBar): string {
+		const who = version ? `${name} (${replicas.versionName(version, difference)})` : name;
 		if (!end && error) return `${who} can't be scheduled: ${error}`;
 		if (!end || !isFailure) return `The managers stopped getting heartbeats from ${machine}`;
 		return {
@@ -49,7 +50,8 @@ export const rollout = {
 			stopped: ''
 		}[end.why];
 	},
-	bar: ({ version, machine }: TaskBar): string => (machine ? `${version} on ${machine}`.trim() : version),
+	bar: ({ version, difference, machine }: TaskBar): string =>
+		`${replicas.versionName(version, difference)}${machine && ` on ${machine}`}`.trim(),
 	/** Returns alternative labels for how a task ended, longest first. */
 	ending: ({ end, machine, isFailure, isSurplus }: TaskBar): string[] =>
 		({

@@ -1,6 +1,7 @@
 import { isCutShort } from '../../../core/view/reducers/task-history.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { batch, listSome } from './phrases.ts';
+import { replicas } from './replicas.ts';
 
 const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))} 秒`;
 
@@ -33,8 +34,8 @@ export const rollout: ClusterTexts['rollout'] = {
 		})[status],
 	update: ({ old, wanted, changed, parallelism, delayMs, order, hasCheck }) =>
 		`${wanted && old.length > 0 ? `${old.join('、')} → ${wanted}，` : ''}${changed.length > 0 ? `修改了 ${changed.join('、')}，` : ''}${batch(parallelism, '替换')}，${delayMs > 0 ? `间隔 ${seconds(delayMs)}，` : ''}${order}，${hasCheck ? '有' : '没有'}健康检查`,
-	cause({ name, version, machine, end, error, isFailure }) {
-		const who = version ? `${name}（${version}）` : `${name} `;
+	cause({ name, version, difference, machine, end, error, isFailure }) {
+		const who = version ? `${name}（${replicas.versionName(version, difference)}）` : `${name} `;
 		if (!end && error) return `${who}无法调度：${error}`;
 		if (!end || !isFailure) return `管理节点收不到 ${machine} 的心跳了`;
 		return {
@@ -48,7 +49,8 @@ export const rollout: ClusterTexts['rollout'] = {
 			stopped: ''
 		}[end.why];
 	},
-	bar: ({ version, machine }) => (machine ? `${version} 在 ${machine}`.trim() : version),
+	bar: ({ version, difference, machine }) =>
+		`${replicas.versionName(version, difference)}${machine && ` 在 ${machine}`}`.trim(),
 	ending: ({ end, machine, isFailure, isSurplus }) =>
 		({
 			interrupted: ['在节点上被停止', '被停止'],

@@ -253,7 +253,7 @@ export class RolloutLayout {
 	 */
 	private labelBar(bar: TaskBar, { phases, span, y, brackets }: BarLayout, limit: number): void {
 		const { texts, labels, x } = this;
-		const names = [texts.bar(bar), bar.version || bar.machine];
+		const names = [texts.bar(bar), bar.version ? texts.bar({ ...bar, machine: '' }) : bar.machine];
 		const inside = ([from, to]: Span): Span => [from + 5, Math.min(to, limit) - 4];
 		for (const wait of bar.waits) {
 			if (wait.kind === 'check') continue;
