@@ -119,7 +119,9 @@ function addRequest(script: Script, exchange: Change | Read, { raft }: ClusterTe
 	const from: Spot = { machine: origin, column: 0 };
 	const to: Spot = { machine, column: 1 };
 	const isJoin = exchange.type === 'change' && line === '' && exchange.label.startsWith('join');
-	script.titles = line === '' ? [t.members(origin, isJoin)] : commandTitles(line);
+	const [, verb = '', name = ''] = /^(\w+)(?:[ =](\S+))?$/.exec(exchange.type === 'change' ? exchange.label : '') ?? [];
+	const what = line === '' ? t.members(origin, isJoin) : t.changes(name)[verb];
+	script.titles = what ? [t.change(what), what] : commandTitles(line);
 	if (line !== '' || isJoin) {
 		const wordings = isJoin ? t.join : origin === machine ? t.command : t.passed;
 		script.lines.push({ ...from, wordings, look: 'plain' });

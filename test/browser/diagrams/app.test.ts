@@ -20,6 +20,10 @@ it('opens the App diagram by shortcut, shows where requests fail, collapses a st
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'app');
 
+	await app.locator('[data-box=shop_db] .name').click();
+	await app.locator('[data-box=shop_db][aria-current=true]').waitFor();
+	expect(await page.getByRole('menu').count()).toBe(0);
+
 	await page.emulateMedia({ reducedMotion: 'reduce' });
 	await expect.poll(() => app.locator('.dot').count()).toBe(0);
 

@@ -257,7 +257,7 @@ describe('the strip of visitors', () => {
 		expect([reasons[0], reasons.at(-1)]).toEqual(['served', 'served']);
 		expect(reasons).toContain('no task');
 		expect(CLUSTER_TEXTS.en.visitors.status(strip!).join('')).toBe(
-			`Working again: ${counts.failed} of ${counts.total} requests failed`
+			`Working again after ${counts.failed} of ${counts.total} requests failed`
 		);
 	});
 

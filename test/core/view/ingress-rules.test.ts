@@ -52,6 +52,14 @@ test("a command's requests are summed up with their connections, and dated", () 
 	expect(shown(story)).toMatchObject({ burst: undefined, flight: undefined, traffic: [] });
 });
 
+test("the tasks' counts agree with the last command's, and an earlier command's path is marked", () => {
+	const view = shown(site().do('curl wrk1:8080', 1).do(FOUR_REQUESTS, 2));
+	expect(view.burst!.answers.map(({ count }) => count)).toEqual([2, 2]);
+	expect(view.stages.at(-1)!.stops.map(({ count }) => count)).toEqual([2, 2]);
+	const earlier = view.traffic.filter(({ isEarlier }) => isEarlier);
+	expect(earlier.map(({ from, to }) => [from, to].includes('1 wrk1 8080'))).toEqual([true, true]);
+});
+
 test('a request between two services is drawn with their network', () => {
 	const story = Story.swarm(1, 1).do('docker network create -d overlay back', 1);
 	story.do(`${CREATE} db --network back -p 6379:6379 --constraint node.role==worker redis`, 1);

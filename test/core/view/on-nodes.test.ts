@@ -114,7 +114,7 @@ test('visitor strips share a time axis, and show immediately when requests succe
 		CLUSTER_TEXTS.en.visitors.status(view(story.do('', 0.5)).visitors[0]!).join('')
 	);
 	expect(said[0]).toMatch(/^Failing for/);
-	const [, failed, total] = /Working again: (\d+) of (\d+)/.exec(said.join())!;
+	const [, failed, total] = /Working again after (\d+) of (\d+)/.exec(said.join())!;
 	expect(Number(total) - Number(failed)).toBe(3);
 });
 

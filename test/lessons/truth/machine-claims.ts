@@ -74,6 +74,9 @@ function isDescribed(real: Reality, name: string, words: string): boolean | unde
 const TROUBLES = { 'lost power': 'no power', paused: 'paused' } as Record<string, string>;
 
 export const MACHINE_CLAIMS: Claim[] = [
+	claim('quorum', /^(.+) ha(?:s|ve) left, but (?:is|are) still on the list of managers$/, (real, [names]) =>
+		namesIn(names).every((name) => real.voters.includes(name) && !real.manager(name))
+	),
 	claim('machine', /^(\w+), ((?:manager|worker), .*)$/, (real, [name, words]) => isDescribed(real, name, words)),
 	claim('machine', /^(?:Nodes|Workers|Outside the swarm): (\w+)\|([^|]*)/, (real, [name, words]) =>
 		isDescribed(real, name, words)

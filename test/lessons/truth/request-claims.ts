@@ -99,13 +99,13 @@ export const REQUEST_CLAIMS: Claim[] = [
 		return site === '' ? undefined : isFailureCount(real, site, '0') && hangs(real, site, false);
 	}),
 	claim('hanging', /^Requests are hanging/, (real, _, { site }) => (site ? hangs(real, site, true) : undefined)),
-	claim('visitors', /^Working again: (\d+) of/, (real, [failed], { site }) => {
+	claim('visitors', /^Working again after (\d+) of/, (real, [failed], { site }) => {
 		if (site === '') return undefined;
 		return isFailureCount(real, site, failed) && !visitsTo(real, site).at(-1)?.failure && hangs(real, site, false);
 	}),
 	claim(
 		'visitors',
-		/^(?:Failing .*: |Stopped: )?(\d+) of \d+ requests? (?:failed|got the wrong page)/,
+		/^(?:Failing .*: |Switched off after )?(\d+) of \d+ requests? (?:failed|got the wrong page)/,
 		(real, [failed], { site }) => (site ? isFailureCount(real, site, failed) : undefined)
 	),
 	claim('port', /^(\w+):(\d+), (published|closed|open.*)/, (real, [machine, port, state]) =>

@@ -73,6 +73,7 @@
 	function onmenu(machine: string, mark: Element): void {
 		const service = mark.getAttribute('data-service');
 		if (service) session.selection.selectService(service);
+		if (mark.hasAttribute('data-selects')) return;
 		if (onmachine && !mark.matches('[data-task], [data-menu]')) onmachine(machine);
 		else menu = { machine, mark };
 	}

@@ -20,6 +20,8 @@ export interface InterfaceAccess {
 	isUfwOnly: boolean;
 	/** True if the machine has a firewall, even if it blocks none of these ports, or the learner is to find out which. */
 	isOn: boolean;
+	/** True if `open` and `closed` are held back. */
+	isVeiled: boolean;
 }
 
 export interface MachineAccess {
@@ -96,7 +98,8 @@ export function accessOf(
 				address: own,
 				...(isVeiled ? { open: [], closed: [] } : { open, closed }),
 				isUfwOnly,
-				isOn
+				isOn,
+				isVeiled
 			};
 		};
 		const cards = publicAddress

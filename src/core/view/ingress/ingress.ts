@@ -15,7 +15,7 @@ import type { MachineMark, ShapeOf } from '../machine-mark.ts';
 import { replicasView, type NodeRow, type ReplicasViewModel, type TaskMark } from '../replicas/replicas.ts';
 import { isWanted } from '../task-states.ts';
 
-/** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step. */
+/** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step, or the burst. */
 export interface IngressViewModel {
 	subject: Subject;
 	/** The machines' rows, which the diagram shares with Replicas. */
@@ -42,9 +42,9 @@ export interface IngressViewModel {
 	/**
 	 * The links between adjacent columns that requests have taken, and still would. `from` and `to` are `Stop` keys.
 	 * `failures` counts the learner's requests that failed on this link, which aren't part of `count`. `isLost` is true if
-	 * the latest of those never got into the receiver's machine.
+	 * the latest of those never got into the receiver's machine. `isEarlier` is true if only earlier commands used it.
 	 */
-	traffic: { from: string; to: string; count: number; failures: number; isLost: boolean }[];
+	traffic: { from: string; to: string; count: number; failures: number; isLost: boolean; isEarlier: boolean }[];
 	/** The requests that the user can select: one simulated visitor per site, then recent requests, newest first. */
 	last: IngressRequest[];
 	requests: number;
@@ -126,7 +126,7 @@ export interface Stop {
 	request?: IngressRequest;
 	/** A word that a still shows in the stop's box. */
 	tag?: string | undefined;
-	/** Number of requests that a task has answered in this step, including its predecessors in the same slot. */
+	/** Number of requests that a task has answered in the burst or else in this step, including its predecessors in the same slot. */
 	count: number;
 	task?: TaskMark;
 	gate?: FirewallGate | undefined;
@@ -256,7 +256,10 @@ export function ingressView(
 			nodes
 		);
 	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
-	if (!journey || isDrawn(journey)) countAnswers(stages, ways);
+	const once = (one: JourneyView): JourneyView => ({ ...one, count: Math.min(1, one.count) });
+	const since = journey?.by === 'visitor' ? 0 : (burst?.since ?? journey?.seq ?? 0);
+	if (!journey || isDrawn(journey))
+		countAnswers(stages, burst ? recent.filter(({ seq }) => seq >= burst.since).map(once) : ways);
 	// Visitors come in at every node, but only one node's choices are drawn, because the lines would tangle.
 	const visitPaths = ways
 		.filter((way) => way.site === journey?.site && way.by === 'visitor' && !failureOf(way))
@@ -279,12 +282,7 @@ export function ingressView(
 		port: entrance?.port,
 		pending: pending.map(({ name }) => withoutId(name)),
 		stages,
-		traffic: trafficOf(
-			stages,
-			journey?.by === 'visitor'
-				? visitPaths
-				: beside.map((one) => ({ ...one, count: Math.min(1, one.count) })).reverse()
-		),
+		traffic: trafficOf(stages, journey?.by === 'visitor' ? visitPaths : beside.map(once).reverse(), since),
 		last,
 		requests: total(ways),
 		failures: total(ways.filter(failureOf))
@@ -541,7 +539,12 @@ function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyVie
 	}
 }
 
-function trafficOf(stages: readonly IngressStage[], ways: readonly JourneyView[]): IngressViewModel['traffic'] {
+/** @param since the sequence number from which a request belongs to the shown command */
+function trafficOf(
+	stages: readonly IngressStage[],
+	ways: readonly JourneyView[],
+	since: number
+): IngressViewModel['traffic'] {
 	const keys = new Set(stages.flatMap(({ stops }) => stops.map(({ key }) => key)));
 	const links = new Map<string, IngressViewModel['traffic'][number]>();
 	for (const way of ways.filter(({ count }) => count > 0)) {
@@ -556,7 +559,8 @@ function trafficOf(stages: readonly IngressStage[], ways: readonly JourneyView[]
 			const stage = stages.findIndex((_, at) => keys.has(`${at} ${stops[i]}`) && keys.has(`${at - 1} ${stops[i - 1]}`));
 			if (stage < 0) continue;
 			const [from, to] = [`${stage - 1} ${stops[i - 1]}`, `${stage} ${stops[i]}`];
-			const link = links.get(from + to) ?? { from, to, count: 0, failures: 0, isLost: false };
+			const link = links.get(from + to) ?? { from, to, count: 0, failures: 0, isLost: false, isEarlier: true };
+			link.isEarlier &&= way.seq < since;
 			if (hasFailed) link.isLost = isLost(way.hops[way.failedAt!]!);
 			link[hasFailed ? 'failures' : 'count'] += way.count;
 			links.set(from + to, link);

@@ -13,6 +13,8 @@ import { failureOf, pathOf, portRequests } from './port-requests.ts';
 
 /** The requests of one command, or of several reloads in the browser. */
 export interface Burst {
+	/** The sequence number of the first request. */
+	since: number;
 	/** When the last request ended. */
 	t: number;
 	/** The addresses that the requests were sent to. */
@@ -113,6 +115,7 @@ export function burstOf(recent: readonly JourneyView[], view: ClusterView): Burs
 	const isScan = own.some(({ hops }) => hops[0]!.port !== last.hops[0]!.port);
 	return {
 		...(isScan && { ports: { reached: portsOf('answered'), missed: portsOf('failed') } }),
+		since: own[0]!.seq,
 		t: last.t,
 		addresses: [...new Set(own.map(addressOf))],
 		results: own.map(resultOf),

@@ -65,6 +65,8 @@ export const noExchanges = (): Exchanges => ({ latest: new Map(), request: undef
 /** A read only replaces an election or a change of the same lesson step after this many virtual ms. */
 const KEPT_MS = 30_000;
 const READ = /^(?:get|list) (?!container)/;
+/** Requests that only change their own machine. What the leader notes afterwards is its own bookkeeping. */
+const LOCAL = /\/swarm\/(?:leave|unlock)\b/;
 const MEMBERSHIP = /^(?:join|leave) (\S+)$/;
 
 /** Raft's reasons for refusing a vote or ignoring the request, by their beginning. */
@@ -114,7 +116,7 @@ export function reduceExchanges(exchanges: Exchanges, event: SeenEvent, view: Cl
 			return;
 		}
 		case 'api.request':
-			if (event.method !== 'GET' && event.method !== 'HEAD')
+			if (event.method !== 'GET' && event.method !== 'HEAD' && !LOCAL.test(event.path))
 				exchanges.request = { seq: event.seq, origin: event.where, line: lineOf(event, view) };
 			return;
 		case 'net.send':

@@ -36,14 +36,16 @@ const access = {
 	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
 	blocks: (ports: readonly string[]): string => `firewall blocks ${ports.join(' ')}`,
 	changed: (machines: readonly string[]): string => `The firewall on ${machines.join(', ')} was changed`,
-	on: 'firewall on',
+	on: (isVeiled: boolean): string =>
+		isVeiled ? 'firewall on, rules not shown' : 'firewall on, but blocks no port in use',
+	dockerUser: "DOCKER-USER has the firewall's rules for published ports.",
 	none: 'no firewall',
 	swarmOpen: 'swarm ports open',
-	rules: ({ open, closed, isUfwOnly, isOn }: InterfaceAccess): string =>
+	rules: ({ open, closed, isUfwOnly, isOn, isVeiled }: InterfaceAccess): string =>
 		open.length + closed.length > 0
 			? `${access.open(open, isUfwOnly)}; ${access.closed(closed)}`
 			: isOn
-				? access.on
+				? access.on(isVeiled)
 				: access.none,
 	verdict: (action: FirewallGate['action'], port: number | string): string =>
 		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
@@ -74,10 +76,16 @@ export const ingress = {
 	port: (port: number): string => `Port ${port}`,
 	leadsTo: ({ service, target, mode }: PublishedPort): string => `→ ${service}:${target}, ${ingress.rules[mode]}`,
 	unpublished: 'No service publishes it.',
+	others: ['Other tasks', 'Others'],
 	otherPorts: 'Other ports',
 	pending: (names: readonly string[]): string =>
 		names.length === 1 ? `${names[0]} is pending` : `${names.length} tasks are pending`,
-	overlay: (name: string): string => `overlay ${name}`,
+	overlay: (name: string): string[] => [`overlay network "${name}"`, `network "${name}"`, name],
+	key: {
+		count: (n: number, isTotal: boolean): string => `×${n}: ${count(n, 'answer')}${isTotal ? ' so far' : ''}`,
+		total: 'Tasks count all their answers so far.',
+		earlier: 'Grey: earlier requests'
+	},
 	nextConnection: 'next connection',
 	served: (n: number): string => count(n, 'answer'),
 	endedAgo: (age: string): string => `That was ${age}.`,
@@ -121,9 +129,9 @@ export const ingress = {
 		if (by === 'visitor' || by === 'browser') return by;
 		return from.kind === 'container' ? from.name : program || 'client';
 	},
-	/** The client's name with the response's HTTP status, such as 'curl ← 200'. */
+	/** The client's name with the response's HTTP status, such as 'curl got 200'. */
 	reply: (request: IngressRequest): string =>
-		`${ingress.client(request)}${request.status > 0 ? ` ← ${request.status}` : ''}`,
+		`${ingress.client(request)}${request.status > 0 ? ` got ${request.status}` : ''}`,
 	total: (requests: number, failures: number): string =>
 		`There ${requests === 1 ? 'has' : 'have'} been ${count(requests, 'request')}${failures > 0 ? `, and ${failures} failed` : ''}.`,
 	publishes: ({ service, port, mode }: PublishedPort): string =>

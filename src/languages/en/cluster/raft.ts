@@ -77,6 +77,8 @@ export const raft = {
 	},
 	reconnecting: (managers: readonly string[]): string =>
 		`${list(managers)} ${managers.length === 1 ? "hasn't" : "haven't"} reconnected to the leader yet.`,
+	stillCounts: (managers: readonly string[]): string =>
+		`${list(managers)} ${managers.length === 1 ? 'has left, but is' : 'have left, but are'} still on the list of managers.`,
 	tasks: 'Tasks',
 	/** The panel's texts. A list has one wording for a wide panel, and one for a narrow one. */
 	panel: {
@@ -124,6 +126,19 @@ export const raft = {
 	exchange: {
 		election: (term: number): string[] => [`Election for term ${term}`, 'Election'],
 		members: (machine: string, isJoin: boolean): string => `${machine} ${isJoin ? 'joins' : 'leaves'} the managers`,
+		change: (what: string): string => `The change: ${what}`,
+		/** What a log entry changes, by the first word of its label. `name` is the second. */
+		changes: (name: string): Partial<Record<string, string>> => ({
+			new: `create ${name}`,
+			scale: `scale to ${count(Number(name), 'replica')}`,
+			set: `update ${name}`,
+			back: `roll back ${name}`,
+			drain: `drain ${name}`,
+			net: `create the network ${name}`,
+			secret: `save the secret ${name}`,
+			config: `save the config ${name}`,
+			cluster: "update the swarm's settings"
+		}),
 		several: ['What last happened on each side', 'On each side'],
 		repaired: 'Network repaired',
 		justNow: 'just now',
@@ -163,15 +178,15 @@ export const raft = {
 			'Too few'
 		],
 		command: ['Your command', 'Command', 'You'],
-		passed: ['Passes your command on', 'Passes it on', 'Passes'],
+		passed: ['Passes your command on', 'Asks leader', 'Asks'],
 		join: ['May I join?', 'May I join?', 'Join?'],
-		read: ['Answers it', 'Answers it', 'Reply'],
-		store: ['Stores the change', 'Stores it', 'Stores'],
+		read: ['Answers it', 'Answers', 'Reply'],
+		store: ['Stores the change', 'Stores change', 'Stores'],
 		onItsWay: ['On its way', 'On its way', '…'],
-		has: ['Has it too', 'Has it', 'Has it'],
+		has: ['Has a copy', 'Has a copy', 'Copy'],
 		counts: (have: number, needed: number): string[] =>
 			needed > 1
-				? [`${have} have it, ${needed} needed: it counts`, 'Enough: it counts', 'Done']
+				? [`${have} copies, ${needed} needed: done`, `${have} copies: done`, 'Done']
 				: ['It takes effect at once', 'Takes effect', 'Done'],
 		soFar: (have: number, needed: number): string[] => [
 			`${have} so far, ${needed} needed: not yet`,

@@ -15,14 +15,15 @@ export const visitors = {
 	 */
 	status({ state, counts, forMs, ticks, isHanging, hasWrongPages }: VisitorsStrip): [string, string] {
 		const numbers = visitors.count(counts, hasWrongPages);
-		if (state === 'stopped') return ['', counts.total > 0 ? `Stopped: ${numbers}` : 'Stopped'];
+		if (state === 'stopped')
+			return ['', counts.total > 0 ? `Switched off after ${numbers}` : 'Switched off, so no requests are being sent'];
 		if (state === 'early') return ['', 'Waiting for a service on this port'];
 		if (state === 'waiting') return ['', 'Waiting for the first response'];
 		if (hasWrongPages && (state === 'failing' || state === 'flaky')) return [numbers, ''];
 		if (state === 'failing') return [`Failing for ${lasting(Math.max(1000, forMs))}: `, numbers];
 		if (state === 'flaky') return ['Failing now and then: ', numbers];
 		if (isHanging) return ['Requests are hanging', counts.failed > 0 ? `: ${numbers}` : ''];
-		if (counts.failed > 0) return ['', `Working again: ${numbers}`];
+		if (counts.failed > 0) return ['', `Working again after ${numbers}`];
 		return ['', `All requests succeed${hasEarlierFailures(ticks) ? ', but some failed in an earlier step' : ''}`];
 	},
 	briefStatus({ state, counts: { failed, total }, ticks, isHanging, hasWrongPages }: VisitorsStrip): [string, string] {
@@ -32,10 +33,11 @@ export const visitors = {
 		if (state === 'failing' || state === 'flaky') return [numbers, ''];
 		if (isHanging) return ['Hanging', ''];
 		const served = hasEarlierFailures(ticks) ? 'All succeed again' : 'All succeed';
-		return ['', failed > 0 ? numbers : state === 'stopped' ? 'Stopped' : served];
+		return ['', failed > 0 ? `${numbers} earlier` : state === 'stopped' ? 'Switched off' : served];
 	},
 	reason: visitReason,
 	key: 'Bars above the line are requests that succeeded, and bars below it those that failed. Grey ones are from an earlier step.',
+	earlier: 'earlier steps',
 	why: 'Why?',
 	/** Describes a run of consecutive failed requests. */
 	label: ({ from, failed, failure }: TickRange): string =>

@@ -11,14 +11,15 @@ const access: ClusterTexts['ingress']['access'] = {
 	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
 	blocks: (ports) => `防火墙拦截 ${ports.join(' ')}`,
 	changed: (machines) => `${machines.join('、')} 的防火墙规则已修改`,
-	on: '防火墙已开启',
+	on: (isVeiled) => (isVeiled ? '防火墙已开启，规则未显示' : '防火墙已开启，但没有拦截在用的端口'),
+	dockerUser: '防火墙对已发布端口的规则写在 DOCKER-USER 里。',
 	none: '没有防火墙',
 	swarmOpen: '集群端口已放行',
-	rules: ({ open, closed, isUfwOnly, isOn }) =>
+	rules: ({ open, closed, isUfwOnly, isOn, isVeiled }) =>
 		open.length + closed.length > 0
 			? `${access.open(open, isUfwOnly)}；${access.closed(closed)}`
 			: isOn
-				? access.on
+				? access.on(isVeiled)
 				: access.none,
 	verdict: (action, port) => `${{ pass: '放行', drop: '丢弃', reject: '拒绝' }[action]} ${port}`,
 	bypasses: (chain) => `此端口绕过 ${chain}`,
@@ -42,9 +43,15 @@ export const ingress: ClusterTexts['ingress'] = {
 	port: (port) => `${port} 端口`,
 	leadsTo: ({ service, target, mode }) => `→ ${service}:${target}，${ingress.rules[mode]}`,
 	unpublished: '没有服务发布这个端口。',
+	others: ['其他任务', '其他'],
 	otherPorts: '其他端口',
 	pending: (names) => (names.length === 1 ? `${names[0]} 等待调度` : `${names.length} 个任务等待调度`),
-	overlay: (name) => `覆盖网络 ${name}`,
+	overlay: (name) => [`覆盖网络 ${name}`, `网络 ${name}`, name],
+	key: {
+		count: (n, isTotal) => `×${n}：${isTotal ? '累计' : ''}响应 ${n} 次`,
+		total: '任务上标的是累计响应次数。',
+		earlier: '灰线：之前的请求'
+	},
 	nextConnection: '下一个连接',
 	served: (n) => `响应 ${n} 次`,
 	endedAgo: (age) => `这是 ${age}的事。`,
@@ -108,7 +115,7 @@ export const ingress: ClusterTexts['ingress'] = {
 		if (by === 'visitor' || by === 'browser') return by === 'visitor' ? '访客' : '浏览器';
 		return from.kind === 'container' ? from.name : program || '客户端';
 	},
-	reply: (request) => `${ingress.client(request)}${request.status > 0 ? ` ← ${request.status}` : ''}`,
+	reply: (request) => `${ingress.client(request)}${request.status > 0 ? ` 收到 ${request.status}` : ''}`,
 	total: (requests, failures) => `共有 ${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}。`,
 	publishes: ({ service, port, mode }) =>
 		`${service} ${mode === 'host' ? '以 host 模式' : '通过路由网格'}发布了 ${port} 端口。`,

@@ -57,6 +57,7 @@ export const raft: ClusterTexts['raft'] = {
 		const troubles = [delayMs > 0 && `延迟 ${delayMs} 毫秒`, loss > 0 && `丢包 ${percent(loss)}`];
 		return `${a}–${b} 的链路${isCut ? '已断开' : troubles.filter(Boolean).join('，')}。`;
 	},
+	stillCounts: (managers) => `${list(managers)} 已经离开，但还在管理节点的名单上。`,
 	tasks: '任务',
 	reconnecting: (managers) => `${list(managers)} 还没有重新连上领导者。`,
 	panel: {
@@ -94,6 +95,18 @@ export const raft: ClusterTexts['raft'] = {
 	exchange: {
 		election: (term) => [`任期 ${term} 的选举`, '选举'],
 		members: (machine, isJoin) => `${machine} ${isJoin ? '成为' : '不再是'}管理节点`,
+		change: (what) => `变更：${what}`,
+		changes: (name) => ({
+			new: `创建 ${name}`,
+			scale: `副本数改为 ${name}`,
+			set: `更新 ${name}`,
+			back: `回滚 ${name}`,
+			drain: `把 ${name} 设为 Drain`,
+			net: `创建网络 ${name}`,
+			secret: `保存 secret ${name}`,
+			config: `保存 config ${name}`,
+			cluster: '修改集群设置'
+		}),
 		several: ['两侧最近发生的事', '最近'],
 		repaired: '网络已恢复',
 		justNow: '刚才',
@@ -123,7 +136,7 @@ export const raft: ClusterTexts['raft'] = {
 		read: ['答复查询', '答复查询', '答复'],
 		store: ['记下这项变更', '记下变更', '记下'],
 		onItsWay: ['还在路上', '还在路上', '…'],
-		has: ['也记下了', '也记下了', '记下'],
+		has: ['也记下变更', '也记下变更', '记下'],
 		counts: (have, needed) =>
 			needed > 1 ? [`${have} 个已记下，过半，变更生效`, '已过半，生效', '生效'] : ['变更立即生效', '变更生效', '生效'],
 		soFar: (have, needed) => [`${have} 个已记下，需要 ${needed} 个`, '还没过半', '等待'],

@@ -12,14 +12,19 @@ export const visitors: ClusterTexts['visitors'] = {
 		`${isOfStep ? '这一步的 ' : ''}${total} 个请求${failed === 0 ? '全部成功' : `中有 ${failed} 个${hasWrongPages ? '页面不对' : '失败'}`}`,
 	status({ state, counts, forMs, ticks, isHanging, hasWrongPages }: VisitorsStrip): [string, string] {
 		const numbers = visitors.count(counts, hasWrongPages);
-		if (state === 'stopped') return ['', counts.total > 0 ? `已停止：${numbers}` : '已停止'];
+		const { isOfStep } = counts;
+		if (state === 'stopped')
+			return [
+				'',
+				counts.total > 0 ? `模拟访问已关闭，此前${isOfStep ? '' : ' '}${numbers}` : '模拟访问已关闭，不再发送请求'
+			];
 		if (state === 'early') return ['', '还没有服务发布这个端口'];
 		if (state === 'waiting') return ['', '正在等待第一个响应'];
 		if (hasWrongPages && (state === 'failing' || state === 'flaky')) return [numbers, ''];
 		if (state === 'failing') return [`已故障 ${lasting(Math.max(1000, forMs))}：`, numbers];
 		if (state === 'flaky') return ['时好时坏：', numbers];
 		if (isHanging) return ['有请求卡住了', counts.failed > 0 ? `：${numbers}` : ''];
-		if (counts.failed > 0) return ['', `已恢复正常：${numbers}`];
+		if (counts.failed > 0) return ['', `已恢复正常，此前${isOfStep ? '' : ' '}${numbers}`];
 		return ['', `所有请求都成功${hasEarlierFailures(ticks) ? '，但之前的步骤里有过失败' : ''}`];
 	},
 	briefStatus({ state, counts: { failed, total }, ticks, isHanging, hasWrongPages }) {
@@ -29,10 +34,11 @@ export const visitors: ClusterTexts['visitors'] = {
 		if (state === 'failing' || state === 'flaky') return [numbers, ''];
 		if (isHanging) return ['请求卡住了', ''];
 		const served = hasEarlierFailures(ticks) ? '已恢复正常' : '全部成功';
-		return ['', failed > 0 ? numbers : state === 'stopped' ? '已停止' : served];
+		return ['', failed > 0 ? `此前 ${numbers}` : state === 'stopped' ? '已关闭' : served];
 	},
 	reason,
 	key: '横线上方是成功的请求，下方是失败的请求，灰色的来自之前的步骤。',
+	earlier: '之前的步骤',
 	why: '查看原因',
 	label: ({ from, failed, failure }: TickRange): string =>
 		`从 ${clock(from, false)} 起有 ${failed} 个请求失败${failure ? `，因为 ${reason(failure.failure)}` : ''}`,

@@ -137,7 +137,7 @@ test("requests to a container's own address are drawn from both machines", () =>
 	const { stops, traffic, reason } = layoutOf(view);
 	expect(stops.map((one) => `${one.stop.machine}: ${one.labels[0]!.text}`)).toEqual([
 		'mgr1: curl',
-		'wrk1: curl ← 200',
+		'wrk1: curl got 200',
 		'mgr1: 172.17.0.2',
 		'wrk1: own'
 	]);

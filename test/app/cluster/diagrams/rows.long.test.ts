@@ -17,6 +17,7 @@ import { MANAGER_CASES } from '../../../cases/managers.ts';
 import { ingressProblems } from './ingress-problems.ts';
 import { raftProblems } from './raft-problems.ts';
 import { layoutProblems } from './replicas-problems.ts';
+import { Story as Swarm } from '../../../core/view/story.ts';
 
 /** The stage at 1366 × 768, the same beside the editor, and a phone. */
 const SPACES = [
@@ -85,9 +86,9 @@ it.each([
 		[
 			'mgr2: Passes your command on',
 			'mgr1: Stores the change',
-			'mgr2: Has it too',
-			'mgr3: Has it too',
-			'mgr1: 3 have it, 2 needed: it counts'
+			'mgr2: Has a copy',
+			'mgr3: Has a copy',
+			'mgr1: 3 copies, 2 needed: done'
 		]
 	],
 	['asked-follower', ['mgr2: Passes your command on', 'mgr1: Answers it']],
@@ -96,9 +97,9 @@ it.each([
 		[
 			'wrk1: May I join?',
 			'mgr1: Stores the change',
-			'mgr2: Has it too',
-			'wrk1: Has it too',
-			'mgr1: 3 have it, 2 needed: it counts'
+			'mgr2: Has a copy',
+			'wrk1: Has a copy',
+			'mgr1: 3 copies, 2 needed: done'
 		]
 	],
 	[
@@ -119,6 +120,19 @@ it("doesn't count managers that have yet to reconnect after a split, and says so
 	expect(view.quorum).toMatchObject({ reachable: 3, of: 5 });
 	const { panel } = raftLayout(view, { ...SPACES[0]!, texts: CLUSTER_TEXTS.en, now: cluster.now });
 	expect(panel.labels.map(({ text }) => text).join(' ')).toContain("mgr1 and mgr2 haven't reconnected");
+});
+
+it("names a change in plain words, and doesn't take the leader's bookkeeping for a command's", () => {
+	const story = Swarm.swarm(3, 0).do('docker service create -d --name web nginx', 5);
+	const titlesAfter = (line: string): string[] => {
+		const { view } = story.do(line, 12).world;
+		return scriptsOf(raftView(view, shapeOf), view.now, CLUSTER_TEXTS.en).map(({ titles }) => titles[0]!);
+	};
+	expect(titlesAfter('docker service scale -d web=3')).toEqual(['The change: scale to 3 replicas']);
+	expect(titlesAfter('mgr3$ docker swarm leave --force').join()).not.toContain('leave');
+	const { view } = story.world;
+	const { panel } = raftLayout(raftView(view, shapeOf), { ...SPACES[0]!, texts: CLUSTER_TEXTS.en, now: view.now });
+	expect(panel.labels.map(({ text }) => text).join(' ')).toContain('mgr3 has left, but is still on the list');
 });
 
 it('tells each side of a split on its own, and never lets a minority win', () => {

@@ -6,6 +6,7 @@
 <script lang="ts">
 	import { boxCells } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app/app.ts';
+	import { isAside, type Subject } from '../../../../core/view/subject.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
@@ -14,8 +15,15 @@
 	import { CELL_PITCH, LINE, MAX_CELLS, PAD } from './cards.ts';
 	import type { PlacedBox } from './app-layout.ts';
 
-	let { box, view, place, language }: { box: AppBox; view: AppViewModel; place: PlacedBox; language: Language } =
-		$props();
+	interface Props {
+		box: AppBox;
+		view: AppViewModel;
+		place: PlacedBox;
+		subject: Subject;
+		language: Language;
+	}
+
+	let { box, view, place, subject, language }: Props = $props();
 	const ICONS = {
 		secret: 'M-1 0a3 3 0 1 0-6 0a3 3 0 1 0 6 0h8v3.5M3.5 0v2.5',
 		config: 'M-4.5-6h6l3 3v9h-9zM-2 0h4M-2 3h4',
@@ -31,6 +39,20 @@
 	);
 	let hasCells = $derived(
 		box.tasks.length >= Math.max(1, box.wanted) && box.tasks.length <= Math.min(MAX_CELLS, box.wanted + 1)
+	);
+
+	let isFailing = $derived(box.hidesFailure || box.error !== '' || box.findings?.some(({ isError }) => isError));
+	let isService = $derived(box.kind === 'service');
+	/** Nothing stands out if the subject is all of the services. */
+	let isSubject = $derived(
+		isService &&
+			subject.services.includes(box.name) &&
+			view.boxes.some(({ kind, name }) => kind === 'service' && isAside(subject, name))
+	);
+	let isInTrouble = $derived(
+		isFailing ||
+			box.running < box.wanted ||
+			view.links.some((link) => link.isFailing && [link.from, link.to].includes(box.key))
 	);
 
 	const isWrong = (network: string): boolean =>
@@ -49,19 +71,17 @@
 	<g
 		transform={translate(place)}
 		data-mark={box.kind === 'stack' ? undefined : box.id ? `service ${box.id}` : box.key}
+		class:aside={isService && isAside(subject, box.name) && !isInTrouble}
 		data-box={box.name}
+		data-service={isService ? box.name : undefined}
+		data-selects={isService ? '' : undefined}
+		aria-current={isSubject || undefined}
 		data-seq={box.seq}
 		role="group"
 		aria-label={label}
 	>
 		{#if box.kind === 'stack'}<rect class="body behind" x="3" y="3" {width} {height} rx="6" />{/if}
-		<rect
-			class="body"
-			class:failing={box.hidesFailure || box.error !== '' || box.findings?.some(({ isError }) => isError)}
-			{width}
-			{height}
-			rx="6"
-		/>
+		<rect class="body" class:subject={isSubject} class:failing={isFailing} {width} {height} rx="6" />
 		<rect class="ring" x="-3" y="-3" width={width + 6} height={height + 6} rx="8" />
 		{#if card.tab.width > 0}
 			<g class="tab" transform={translate({ x: -card.tab.width, y: place.tabY - card.tab.height / 2 })}>
@@ -132,6 +152,34 @@
 
 	.behind {
 		stroke: var(--line-2);
+	}
+
+	[data-selects] {
+		cursor: pointer;
+	}
+
+	.subject {
+		stroke: var(--ink);
+		stroke-width: 2.2;
+	}
+
+	.aside > .body {
+		fill: var(--paper);
+		stroke: var(--line-2);
+	}
+
+	.aside > :is(.name, .facts),
+	.aside .network text {
+		fill: var(--ink-2);
+		font-weight: 400;
+	}
+
+	.aside .network rect {
+		fill: var(--sunk);
+	}
+
+	.aside .tab rect {
+		fill: var(--ink-2);
 	}
 
 	.failing {

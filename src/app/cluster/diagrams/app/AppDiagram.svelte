@@ -6,13 +6,18 @@
 	import { sort } from 'd3';
 	import { appNotes, appSentence, unusedIn } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app/app.ts';
+	import { NO_SUBJECT, type Subject } from '../../../../core/view/subject.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import SmallList from '../frame/SmallList.svelte';
 	import AppMap from './AppMap.svelte';
 
-	let { view, size, speed, playing, language, onfocus }: DrawingProps<AppViewModel> = $props();
+	interface Props extends DrawingProps<AppViewModel> {
+		subject?: Subject | undefined;
+	}
+
+	let { view, size, speed, playing, language, subject = NO_SUBJECT, onfocus, onmenu }: Props = $props();
 	let texts = $derived(CLUSTER_TEXTS[language]);
 	let notes = $derived(appNotes(view, language));
 	let sentence = $derived(appSentence(view, notes, language));
@@ -53,7 +58,7 @@
 		{/snippet}
 	</SmallList>
 {:else}
-	{#key size}<AppMap {view} {notes} {sentence} {size} {speed} {playing} {language} {onfocus} />{/key}
+	{#key size}<AppMap {view} {notes} {sentence} {size} {speed} {playing} {language} {subject} {onfocus} {onmenu} />{/key}
 {/if}
 
 <style>

@@ -9,12 +9,16 @@
 	import { collapseStacks } from '../../../../core/view/app/collapse-stacks.ts';
 	import type { AppNote } from '../../../../languages/narration/app-text.ts';
 	import type { AppViewModel } from '../../../../core/view/app/app.ts';
+	import type { Subject } from '../../../../core/view/subject.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { isStrip, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import { MotionState } from '../frame/motion-state.svelte.ts';
+	import Labels from '../glyphs/Labels.svelte';
 	import { translate } from '../motion.ts';
+	import { actionLabel } from '../rows/frame.ts';
+	import { useLastAction } from '../rows/last-action.svelte.ts';
 	import AppCard from './AppCard.svelte';
 	import AppDots from './AppDots.svelte';
 	import AppLine from './AppLine.svelte';
@@ -22,13 +26,17 @@
 	import { arrange, layoutKey } from './arrange.ts';
 	import { captionOf, linkLabels } from './labels.ts';
 
-	interface Props extends Omit<DrawingProps<AppViewModel>, 'now' | 'onmenu'> {
+	interface Props extends Omit<DrawingProps<AppViewModel>, 'now'> {
+		subject: Subject;
 		notes: readonly AppNote[];
 		sentence: string;
 	}
 
-	let { view, notes, sentence, size, speed, playing, language, onfocus }: Props = $props();
+	let { view, notes, sentence, size, speed, playing, language, subject, onfocus, onmenu }: Props = $props();
 	const NOTE = { line: 16, margin: 14 };
+	/** The last action's line is as high as in the rows, and shares the map's top margin. */
+	const ACTION = { height: 20, shift: 14 };
+	const action = useLastAction();
 	const room = availableSpace(
 		untrack(() => size),
 		960,
@@ -48,7 +56,9 @@
 	let isPhone = $derived(size === 'phone' || space.width < 480);
 	let noteLines = $derived(space.width < 700 ? 3 : 2);
 	let isLow = $derived(isStrip(size, space.height));
-	let mapHeight = $derived(space.height - (isLow ? 0 : NOTE.line) - 10);
+	let top = $derived(action && !isLow ? ACTION.shift : 0);
+	let actionLine = $derived({ x: 12, y: 0, width: space.width - 24, height: top && ACTION.height });
+	let mapHeight = $derived(space.height - top - (isLow ? 0 : NOTE.line) - 10);
 	// A link without a target is only drawn while its requests are failing.
 	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
 	let structure = $derived(layoutKey(whole));
@@ -73,22 +83,26 @@
 	});
 	/** If the diagram has to scroll, put the caption above it instead of below. */
 	let above = $derived(
-		layout.height > space.height && caption.length > 0 ? Math.max(2, caption.length) * NOTE.line + 4 : 0
+		top + layout.height > space.height && caption.length > 0 ? Math.max(2, caption.length) * NOTE.line + 4 : 0
 	);
-	let height = $derived(bottom + (above || caption.length * NOTE.line + 2) + 7);
+	let height = $derived(top + bottom + (above || caption.length * NOTE.line + 2) + 7);
 </script>
 
 <div class="app" use:room.observe use:motion.observe>
 	<Drawing
 		name={texts.app.name}
-		{sentence}
+		sentence={action?.after(sentence) ?? sentence}
 		width={Math.max(space.width, layout.width)}
 		{height}
 		{zoom}
 		peek={false}
 		{onfocus}
+		{onmenu}
 	>
-		<g transform={translate({ x: 0, y: above })}>
+		<g aria-hidden="true" data-last-action
+			><Labels labels={actionLabel({ action: actionLine }, action?.wordings ?? [])} /></g
+		>
+		<g transform={translate({ x: 0, y: top + above })}>
 			{#each layout.stacks as { name, x, y, width, height } (name)}
 				<rect class="stack" {x} {y} {width} {height} rx="9" />
 			{/each}
@@ -99,14 +113,14 @@
 				{#key layout}<AppDots {view} {layout} />{/key}
 			{/if}
 			{#each shown.boxes as box (box.key)}
-				<AppCard {box} view={shown} place={layout.boxes.get(box.key)!} {language} />
+				<AppCard {box} view={shown} place={layout.boxes.get(box.key)!} {subject} {language} />
 			{/each}
 			{#each view.stacks.toSorted() as name (name)}
 				<AppStack {name} {layout} {texts} ontoggle={(isOpen) => chosen.set(name, isOpen)} />
 			{/each}
 		</g>
 		{#each caption as text, i (i)}
-			<text class="note" x={NOTE.margin} y={(above ? 0 : bottom) + (i + 1) * NOTE.line + 1}>{text}</text>
+			<text class="note" x={NOTE.margin} y={top + (above ? 0 : bottom) + (i + 1) * NOTE.line + 1}>{text}</text>
 		{/each}
 	</Drawing>
 </div>

@@ -4,14 +4,17 @@
 	import { appView } from '../../../../core/view/app/app.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
+	import { provideLastAction } from '../rows/last-action.svelte.ts';
 	import AppDiagram from './AppDiagram.svelte';
 
-	let { source, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
+	let { source, now, speed, playing, form, narrow, language, still, subject, isAsked, onpick, onmenu }: DiagramProps =
+		$props();
+	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked }));
 	let view = $derived(appView(source.cluster));
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => appText(view, language)}>
 	{#snippet drawn(size)}
-		<AppDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
+		<AppDiagram {view} {now} {speed} {playing} {size} {language} {subject} onfocus={onpick} {onmenu} />
 	{/snippet}
 </DrawingOrText>

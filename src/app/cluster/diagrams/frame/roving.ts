@@ -9,7 +9,7 @@ interface RovingOptions {
  * Svelte action that implements a roving tabindex: the diagram is a single tab stop, and the arrow keys move the focus
  * between its `[data-mark]` elements.
  * Hovering over or focusing an element passes its `data-seq` to `onfocus`. Activating an element that has
- * `data-machine`, `data-task` or `data-menu` calls `onmenu`.
+ * `data-machine`, `data-task` or `data-menu` calls `onmenu`. So does one with `data-selects`, which has no menu.
  */
 export function roving(root: HTMLElement | SVGElement, options: RovingOptions) {
 	let { onfocus, onmenu } = options;
@@ -137,7 +137,7 @@ type Marked = (HTMLElement | SVGElement) & { dataset: DOMStringMap };
  * has no menu.
  */
 function machineOf({ dataset }: Marked): string | undefined {
-	return dataset['machine'] || ('task' in dataset || 'menu' in dataset ? '' : undefined);
+	return dataset['machine'] || ('task' in dataset || 'menu' in dataset || 'selects' in dataset ? '' : undefined);
 }
 
 const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {

@@ -152,18 +152,16 @@
 			<!-- The description and the marks' own labels say the same as these lines and words. -->
 			<g class="drawn" aria-hidden="true">
 				{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
-				{#each layout.walls as { x, y, width, height }, i (i)}
-					<rect class="firewall" {x} {y} {width} {height} rx="5" data-firewall />
-				{/each}
 				{#if layout.overlay}
 					{@const { x, y, width, height } = layout.overlay}
 					<rect class="overlay" {x} {y} {width} {height} rx="8" />
 				{/if}
 				{#each layout.direct as { d, order }, i (i)}<path class="direct" {d} stroke={serviceStyle(order).fill} />{/each}
-				{#each layout.traffic as { d, width, end, hasFailed }, i (i)}
-					<path class="traffic" class:failed={hasFailed} {d} stroke-width={width} />
+				{#each layout.traffic as { d, width, end, hasFailed, isEarlier }, i (i)}
+					<path class="traffic" class:failed={hasFailed} class:earlier={isEarlier} {d} stroke-width={width} />
 					{#if hasFailed}<path class="cross" d="M{end.x - 4} {end.y - 4}l8 8m0-8l-8 8" />{:else}<path
 							class="arrow"
+							class:earlier={isEarlier}
 							d="M{end.x + 2} {end.y}l-7-3.5v7z"
 						/>{/if}
 				{/each}
@@ -219,10 +217,13 @@
 		stroke-width: 2;
 	}
 
-	.firewall {
-		fill: none;
-		stroke: var(--ink-2);
-		stroke-width: 2.5;
+	.traffic.earlier {
+		stroke: var(--ink-3);
+		stroke-width: 1;
+	}
+
+	.arrow.earlier {
+		fill: var(--ink-3);
 	}
 
 	.overlay {

@@ -83,7 +83,7 @@ export const LINE = 13;
 const BOX = { height: 20, gap: 3, inset: 5, afterBar: 8, cell: 10 };
 const GATE = { height: 30, bar: 5, gap: 10 };
 /** The width of the box for curl with its status, without it, and as a dot. */
-const CURL_WIDTH = { all: 80, some: 40, none: BOX.cell };
+const CURL_WIDTH = { all: 95, some: 40, none: BOX.cell };
 const MAX_ACROSS = 8;
 /** In a narrower diagram, a task's name matters more than a story's tag. */
 const TAGS_FROM = 400;

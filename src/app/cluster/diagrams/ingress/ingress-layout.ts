@@ -3,6 +3,7 @@
 import { sum } from 'd3';
 import type { IngressStage, IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 import type { StillOf } from '../../../../core/view/moments/story.ts';
+import type { TaskMark } from '../../../../core/view/replicas/replicas.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { labelAt, sans, widthIn, type Label } from '../layout/labels.ts';
 import { framesFor, rowOf, type Frame, type FrameOptions } from '../rows/frame.ts';
@@ -37,8 +38,6 @@ export interface IngressLayout extends Extent, ReturnType<typeof placeLinks> {
 	small: SmallTasks;
 	/** SVG path of the private network. */
 	wire: string;
-	/** The firewalls, each around its machine's row. */
-	walls: Box[];
 	/** The overlay network that a request between two services crosses. */
 	overlay: Box | undefined;
 	/** The lines from ports in host mode to their tasks, with the services' `order`. */
@@ -61,6 +60,8 @@ export interface IngressOptions extends Pick<FrameOptions, 'width' | 'height' | 
 const GAP = { text: 10, wire: 24, edge: 4, most: 130 };
 /** The share of the spare width that the other tasks may take beside a request. */
 const SMALL_SHARE = 0.5;
+/** The most width that's kept for the subject's tasks outside the columns, and the least room that can spare it. */
+const SUBJECT = { most: 64, from: 480 };
 const NO_CLIENT: IngressStage = { kind: 'client', name: '', port: 0, rule: '', isService: false, stops: [] };
 const HEADING = sans(11.5, 600);
 
@@ -77,7 +78,19 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 
 	const { x: rowX, width: rowWidth } = frame.headings;
 	const left = rowX + frame.head.width + (rowWidth < 300 ? GAP.edge : GAP.text);
-	const { notes, plan, lead, spare: free } = fit(view, frame, rowX + rowWidth - GAP.edge - left, texts, canSend);
+	const drawn = new Set(
+		stages.flatMap(({ stops }) => stops.map(({ task, machine, name }) => task?.id ?? machine + name))
+	);
+	// Beside a request, a plain container that has no part in it would only distract.
+	const isOther = ({ id, node, name, isPlain }: TaskMark): boolean =>
+		!drawn.has(id) && !drawn.has(node + name) && (!isPlain || stages.length === 0);
+	const room = rowX + rowWidth - GAP.edge - left;
+	const forSubject = smallTasks(frame, room >= SUBJECT.from ? SUBJECT.most : 0, {
+		isShown: (task) => isOther(task) && view.subject.services.includes(task.service),
+		forLabels: 0
+	}).width;
+	const kept = forSubject && forSubject + GAP.text;
+	const { notes, plan, lead, spare: free } = fit(view, frame, room - kept, texts, canSend);
 	const { columns, form } = plan;
 
 	let spare = free;
@@ -88,11 +101,9 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const isInside = !frame.splits.some(({ y }) => (y - (first?.y ?? y)) * (y - (last?.y ?? y)) < 0);
 	const hasReason = why !== '' && last !== undefined && isInside && widthIn(why, STRONG) + GAP.text <= spare;
 	if (hasReason) spare -= widthIn(why, STRONG) + GAP.text;
-	const drawn = new Set(
-		stages.flatMap(({ stops }) => stops.map(({ task, machine, name }) => task?.id ?? machine + name))
-	);
-	const small = smallTasks(frame, (spare - GAP.text) * (stages.length > 0 ? SMALL_SHARE : 1), {
-		isShown: ({ id, node, name }) => !drawn.has(id) && !drawn.has(node + name),
+	spare += kept;
+	const small = smallTasks(frame, Math.max(forSubject, (spare - GAP.text) * (stages.length > 0 ? SMALL_SHARE : 1)), {
+		isShown: isOther,
 		subject: view.subject,
 		services: view.replicas.services,
 		// Servers with a public address have their labels among their notes.
@@ -112,6 +123,8 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 		age,
 		reserved,
 		canSend,
+		hasBareCounts: !form.hasUnit,
+		showsCounts: columns.some(({ hasCounts }) => hasCounts),
 		namesClient: form.words === 'none',
 		namesGates: gates.some(({ labels }) => labels.length < 2),
 		namesRules: notes.near.width === 0
@@ -127,11 +140,12 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const headings: Heading[] = [
 		{ x: left, wordings: notes.far.width > 0 && notes.near.width > 0 ? [networks.public] : [] },
 		...spans.flatMap(({ entrance, x }, i) => [
-			{ x: overlay?.x ?? 0, wordings: network && i === 1 ? [texts.overlay(network), network] : [] },
+			{ x: overlay?.x ?? 0, wordings: network && i === 1 ? texts.overlay(network) : [] },
 			{ x: entrance, wordings: x - entrance > widthIn(firewall, HEADING) ? [firewall] : [] },
 			{ x, wordings: wordingsOf(stages[i]!, texts) }
 		]),
-		{ x: farX, wordings: notes.far.width > 0 ? [networks.private] : [] }
+		{ x: farX, wordings: notes.far.width > 0 ? [networks.private] : [] },
+		{ x: rowX + rowWidth - small.width, wordings: small.boxes.length > 0 && stages.length > 0 ? texts.others : [] }
 	];
 	const layout: IngressLayout = {
 		width: frame.width,
@@ -153,9 +167,6 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 				: [],
 		small,
 		wire: ys.map((y) => `M${farX - 12} ${ys[0]}V${y}h8`).join(''),
-		walls: frame.rows
-			.filter(({ node }) => view.access[node.mark.machine]?.cards.some(({ isOn }) => isOn))
-			.map(({ x, y, width, height }) => ({ x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1 })),
 		overlay,
 		direct: still ? [] : directLines(stages, stops),
 		dimmed: [],

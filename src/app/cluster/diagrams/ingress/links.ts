@@ -57,7 +57,7 @@ export function placeLinks(
 	frame: Frame,
 	stops: readonly PlacedStop[],
 	spans: readonly Span[]
-): { hops: PlacedHop[]; traffic: (Link & { width: number })[] } {
+): { hops: PlacedHop[]; traffic: (Link & { width: number; isEarlier: boolean })[] } {
 	/** @param to undefined if the request has found no receiver. It then ends before the next column. */
 	function link(
 		from: PlacedStop,
@@ -118,8 +118,17 @@ export function placeLinks(
 
 	const byKey = new Map(stops.map((one) => [one.stop.key, one]));
 	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.4, 2]);
+	const forks = stops.filter(
+		({ stop }) => traffic.filter(({ from, count }) => from === stop.key && count > 0).length > 1
+	);
+	/** If several ports have each used several tasks, only the shown request's port has its lines, or they'd tangle. */
+	const tangles = (from: PlacedStop): boolean =>
+		from.kind === 'port' &&
+		!from.stop.isChosen &&
+		forks.includes(from) &&
+		forks.some((one) => one !== from && one.stage === from.stage);
 	const earlier = (traffic.length <= MAX_TRAFFIC ? traffic : []).flatMap(
-		({ count, failures, isLost: lost, ...keys }) => {
+		({ count, failures, isLost: lost, isEarlier, ...keys }) => {
 			const [from, to] = [byKey.get(keys.from), byKey.get(keys.to)];
 			// A link to a box further right would run along the others. That box's count shows its requests.
 			if (!from || !to || to.x > spans[to.stage]!.x || (from.stop.isChosen && to.stop.isChosen)) return [];
@@ -127,10 +136,16 @@ export function placeLinks(
 			const shift = count > 0 && failures > 0 ? 4 : 0;
 			const failed = { hasFailed: true, lostAt: lost ? to.stop.machine : undefined, isSilent: true, shift };
 			return [
-				...(count > 0 && !isGated
-					? [{ ...link(from, to, { hasFailed: false, isSilent: false, shift: -shift }), width: widthOf(count) }]
+				...(count > 0 && !isGated && !tangles(from)
+					? [
+							{
+								...link(from, to, { hasFailed: false, isSilent: false, shift: -shift }),
+								width: widthOf(count),
+								isEarlier
+							}
+						]
 					: []),
-				...(failures > 0 ? [{ ...link(from, to, failed), width: 2 }] : [])
+				...(failures > 0 ? [{ ...link(from, to, failed), width: 2, isEarlier: false }] : [])
 			];
 		}
 	);

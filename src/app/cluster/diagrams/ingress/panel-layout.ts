@@ -23,6 +23,9 @@ export interface PanelOptions {
 	reserved: number;
 	/** True if pressing a port sends a request. */
 	canSend: boolean;
+	/** True if the tasks' boxes have counts, and if those lack their unit. */
+	showsCounts: boolean;
+	hasBareCounts: boolean;
 	/** True if the rows have no room for the client's name, the gates' words, or the firewalls' rules. */
 	namesClient: boolean;
 	namesGates: boolean;
@@ -149,6 +152,8 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 	if (options.namesGates && gate && !(flight && isBlocked(flight.path[0]!))) write([quiet(texts.access.gate(gate))]);
 	else if (gate?.bypasses) write([strong(texts.access.bypasses(gate.bypasses), 'ink')]);
 
+	if (gated.some((stop) => stop.gate!.chain === 'DOCKER-USER')) write([quiet(texts.access.dockerUser)], pad / 2);
+
 	// Machines with the same rules share a paragraph, so that none is left out for lack of room.
 	const rules = Object.entries(options.namesRules ? view.access : {}).map(([machine, { cards }]) => ({
 		machine,
@@ -163,6 +168,12 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 		.filter(([first]) => first!.notes.length > 0)
 		.map((same) => [code(same.map(({ machine }) => machine).join(' ')), ...same[0]!.notes]);
 	if (write(groups.flat()) === 0) for (const [names, first] of groups) write([names!, first!], 2);
+
+	const counts = stages.flatMap(({ stops }) => stops.map(({ count }) => count)).filter(Boolean);
+	const isTotal = !burst && (!flight || counts.length > 1 || counts[0] !== 1);
+	if (options.showsCounts && counts.length > 0 && (options.hasBareCounts || isTotal))
+		write([quiet(options.hasBareCounts ? texts.key.count(counts.at(-1)!, isTotal) : texts.key.total)], pad / 2);
+	if (view.traffic.some(({ isEarlier, count }) => isEarlier && count > 0)) write([quiet(texts.key.earlier)], pad / 2);
 
 	const isIdle = !flight && !burst;
 	const listed = ports

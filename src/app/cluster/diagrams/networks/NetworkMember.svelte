@@ -9,6 +9,8 @@
 	interface Props {
 		member: Member;
 		networks: readonly Network[];
+		/** True for a task of the subject. */
+		isSubject: boolean;
 		/** True to name the network beside each address. */
 		isNamed: boolean;
 		/** True to name the container's interface beside each address. */
@@ -18,7 +20,7 @@
 		language: Language;
 	}
 
-	let { member, networks, isNamed, hasCards, found, language }: Props = $props();
+	let { member, networks, isSubject, isNamed, hasCards, found, language }: Props = $props();
 	let texts = $derived(CLUSTER_TEXTS[language].networks);
 	let state = $derived(stateOf(member, language));
 	let connections = $derived(
@@ -28,6 +30,8 @@
 
 <div
 	class="attached cell"
+	class:subject={isSubject}
+	aria-current={isSubject || undefined}
 	class:idle={!member.isRunning}
 	style:--service={member.task ? serviceStyle(member.task.order).fill : 'var(--panel)'}
 	data-mark="task {member.id}"
@@ -62,6 +66,12 @@
 
 	.attached:hover {
 		background: var(--hover);
+	}
+
+	.subject:not(.idle) {
+		box-shadow:
+			inset 5px 0 0 var(--service),
+			0 0 0 1.5px var(--ink);
 	}
 
 	.idle {

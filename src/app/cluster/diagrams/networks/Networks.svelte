@@ -14,7 +14,8 @@
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import NetworksDiagram from './NetworksDiagram.svelte';
 
-	let { source, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
+	let { source, now, speed, playing, form, narrow, language, machines, subject, onpick, onmenu }: DiagramProps =
+		$props();
 	let view = $derived(networksView(source.cluster, shapesOf(machines)));
 	const space = availableSpace('focus', 390, 0);
 	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
@@ -31,6 +32,6 @@
 				<Visitors view={{ visitors }} space={space.width} texts={CLUSTER_TEXTS[language]} onfocus={onpick} {onmenu} />
 			</div>
 		{/if}
-		<NetworksDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
+		<NetworksDiagram {view} {now} {speed} {playing} {size} {language} {subject} onfocus={onpick} {onmenu} />
 	{/snippet}
 </DrawingOrText>

@@ -8,6 +8,7 @@
 	import { letterOf } from '../../../../core/view/text/networks.ts';
 	import { attachedTo, networksText, optionsOf } from '../../../../languages/narration/networks-text.ts';
 	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
+	import { NO_SUBJECT, type Subject } from '../../../../core/view/subject.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import type { DrawingProps } from '../diagram-props.ts';
@@ -22,7 +23,11 @@
 	import { lineOf, WIRING, wiringOf, type Member, type Network } from './wires.ts';
 	import { networksZoom } from './zoom.ts';
 
-	let { view, now, size, language, onfocus, onmenu }: DrawingProps<NetworksViewModel> = $props();
+	interface Props extends DrawingProps<NetworksViewModel> {
+		subject?: Subject | undefined;
+	}
+
+	let { view, now, size, language, subject = NO_SUBJECT, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
 
 	/** Maximum number of nodes shown side by side. Larger clusters have one row per node. */
@@ -64,6 +69,7 @@
 		{member}
 		{networks}
 		{isNamed}
+		isSubject={subject.services.includes(member.task?.service ?? '')}
 		{hasCards}
 		found={view.lookup?.addresses ?? []}
 		{language}

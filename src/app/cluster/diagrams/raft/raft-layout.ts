@@ -13,7 +13,8 @@ import type { Extent } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
 import { NOTE_LINE } from '../layout/lines.ts';
 import type { Point } from '../motion.ts';
-import { framesFor, rowOf, type Frame, type FrameOptions } from '../rows/frame.ts';
+import { framesFor, rowOf, withSplitsBefore, type Frame, type FrameOptions } from '../rows/frame.ts';
+import { hasLeft } from '../rows/row-head.ts';
 import { smallTasks, type SmallTasks } from '../rows/small-tasks.ts';
 import { beliefLabels, beliefsOf } from './beliefs.ts';
 import { exchangeLayout, type PlacedExchange, type Stretch } from './exchange-layout.ts';
@@ -53,7 +54,7 @@ const PAD = 8;
 const HEADING = sans(11.5);
 /** The widths of the timers, the tasks and the machines' labels, in rows from a certain width. */
 const WIDTHS = [
-	{ from: 620, timers: 118, tasks: 96, labels: 80 },
+	{ from: 620, timers: 118, tasks: 101, labels: 80 },
 	{ from: 500, timers: 64, tasks: 60, labels: 60 },
 	{ from: 380, timers: 64, tasks: 36, labels: 60 },
 	{ from: 0, timers: 34, tasks: 17, labels: 0 }
@@ -131,14 +132,17 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 			);
 	}
 
+	const exchanges = shown.map((script) => placeExchange(script, frame));
+	const lost = exchanges.flatMap(({ ways }) => ways.filter(({ message }) => message.look === 'lost'));
+	const firstCross = min(lost, ({ points }) => points.at(-1)!.x) ?? Infinity;
 	const panel = quorumPanel(view, frame, notesOf(view, hasLog, options), options);
 	return {
 		width: frame.width,
 		height: frame.height + panel.height - frame.panel.height,
-		frame,
+		frame: withSplitsBefore(frame, firstCross - PAD, texts),
 		panel,
 		timers,
-		exchanges: shown.map((script) => placeExchange(script, frame)),
+		exchanges,
 		log,
 		tasks,
 		links: linksOf(view, frame),
@@ -209,11 +213,18 @@ function remarkLabel({ machine, wordings, tone }: Remark, frame: Frame, { x, wid
 	return row && text ? [labelAt(text, x, row.y + row.height / 2, sans(12), tone)] : [];
 }
 
-function notesOf(view: RaftViewModel, hasLog: boolean, { texts }: RaftOptions): string[] {
+function notesOf(view: RaftViewModel, hasLog: boolean, { texts, isAsked }: RaftOptions): string[] {
 	const { raft: t } = texts;
+	const left = view.managers
+		.map(({ machine }) => machine)
+		.filter((machine) => {
+			const row = view.replicas.nodeRows.findLast(({ mark }) => mark.machine === machine);
+			return !isAsked && row !== undefined && hasLeft(row);
+		});
 	const isWhole = !view.partition && view.troubles.length === 0 && view.seenBy === '';
 	const apart = view.managers.filter(({ role, reachable }) => isWhole && role !== 'stopped' && !reachable);
 	return [
+		...(left.length > 0 ? [t.stillCounts(left)] : []),
 		...(apart.length > 0 ? [t.reconnecting(apart.map(({ machine }) => machine))] : []),
 		...view.troubles.map(t.link),
 		...(view.loss > 0 ? [t.loss(view.loss)] : []),

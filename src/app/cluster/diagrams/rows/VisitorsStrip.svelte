@@ -25,6 +25,8 @@
 	const TICK = 10;
 	/** In a narrower diagram, the status is shortened so that it stays on one line. */
 	const BRIEF_BELOW = 720;
+	/** From this width, there's room to say what grey bars are. */
+	const KEY_FROM = 860;
 	/** Extra click area on each side of a failure, in px, because a single bar is too narrow to hit. */
 	const REACH = 4;
 
@@ -98,6 +100,9 @@
 			>
 		{/if}
 	</p>
+	{#if space >= KEY_FROM && strip.ticks.some(({ isBeforeStep }) => isBeforeStep)}
+		<span class="grey-bars page-sized" aria-hidden="true">{t.earlier}</span>
+	{/if}
 </div>
 
 <style>
@@ -169,6 +174,21 @@
 
 	button:hover {
 		color: var(--ink);
+	}
+
+	.grey-bars {
+		flex: none;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+	}
+
+	.grey-bars::before {
+		display: inline-block;
+		width: 11px;
+		height: 10px;
+		margin-right: 0.3125rem;
+		background: repeating-linear-gradient(to right, var(--line-2) 0 3px, transparent 3px 4px);
+		content: '';
 	}
 
 	.line {

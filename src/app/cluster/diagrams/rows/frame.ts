@@ -42,6 +42,8 @@ export interface Split extends Box {
 	/** A machine on that side. */
 	machine: string;
 	label: Label;
+	/** The label's alternatives, longest first. */
+	wordings: readonly string[];
 }
 
 export interface FrameOptions extends Extent {
@@ -149,7 +151,7 @@ export function framesFor(
 				const wordings = texts.machine.sides(letterOf(sideOf(placed[i - 1]!)), letterOf(node.side));
 				const text = firstThatFits(wordings, rowWidth - 34, 11, 'sans', 600) || texts.machine.split;
 				const label = labelAt(text, x + 10, box.y + box.height / 2, sans(11, 600), 'bad');
-				frame.splits.push({ ...box, side: node.side, machine: node.mark.machine, label });
+				frame.splits.push({ ...box, side: node.side, machine: node.mark.machine, label, wordings });
 				y += SPLIT;
 			}
 			if (node) frame.rows.push({ key, node, x, y, width: rowWidth, height: rowHeight });
@@ -159,8 +161,22 @@ export function framesFor(
 	};
 }
 
+/** Shortens the splits' labels so that they end before `right`, for a view that draws on their lines. */
+export function withSplitsBefore(frame: Frame, right: number, texts: ClusterTexts): Frame {
+	const splits = frame.splits.map((split) => {
+		const { label, wordings, y, height } = split;
+		if (label.x + label.width <= right) return split;
+		const text = firstThatFits(wordings, right - label.x, 11, 'sans', 600) || texts.machine.split;
+		return { ...split, label: labelAt(text, label.x, y + height / 2, sans(11, 600), 'bad') };
+	});
+	return { ...frame, splits };
+}
+
 /** Places the first of the last action's wordings that fits. */
-export function actionLabel({ action: { x, y, width, height } }: Frame, wordings: readonly string[]): Label[] {
+export function actionLabel(
+	{ action: { x, y, width, height } }: Pick<Frame, 'action'>,
+	wordings: readonly string[]
+): Label[] {
 	for (const font of height > 0 ? [sans(12.5, 600), sans(11, 600)] : []) {
 		const text = wordings.find((one) => widthIn(one, font) <= width);
 		if (text) return [labelAt(text, x, y + height / 2, font)];

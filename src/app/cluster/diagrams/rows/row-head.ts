@@ -75,9 +75,7 @@ export function subtitlesOf(node: NodeRow, { machine: t }: ClusterTexts): Subtit
 	const plain = (text: string): Subtitle => ({ text, isFault: false });
 	const role = mark.leader && !mark.isStranded ? t.leader : [t.kind[mark.shape]];
 	const roles = mark.state === 'none' ? [] : role.map(plain);
-	// A machine's mark no longer says that it has left once it's Down, but its link does.
-	const hasLeft = link === 'none' && mark.state === 'down' && !mark.isFormer && !mark.instead;
-	const away = hasLeft ? 'left' : mark.isFormer || mark.away === 'cut' ? '' : mark.away;
+	const away = hasLeft({ link, mark }) ? 'left' : mark.isFormer || mark.away === 'cut' ? '' : mark.away;
 	const faults = [
 		t.conditionOf(mark),
 		...(mark.isStranded ? t.stranded : []),
@@ -115,3 +113,7 @@ export function headLabels({ mark }: NodeRow, subtitles: readonly Subtitle[], he
 			: [])
 	];
 }
+
+/** A machine's mark no longer says that it has left once it's Down, but its link does. */
+export const hasLeft = ({ link, mark }: Pick<NodeRow, 'link' | 'mark'>): boolean =>
+	!mark.isFormer && (mark.away === 'left' || (link === 'none' && mark.state === 'down' && !mark.instead));

@@ -31,8 +31,8 @@ const NAMED = { height: 16, left: 8, right: 4 };
 const CELL = 10;
 const GAP = 3;
 const PAD = 6;
-/** The least distance between a task and the top or bottom of its row. */
-const INSET = 2;
+/** Returns the least distance between a task and the top or bottom of its row. */
+const insetIn = (height: number): number => (height < 38 ? 2 : 4);
 const LABEL = mono(11, 500);
 const LABEL_LINE = 13;
 const COUNT = sans(11, 600);
@@ -101,7 +101,7 @@ function placeTasks(
 	if (room < CELL) return result;
 	const placed = rows.map(({ height }, i) => {
 		const tasks = all[i]!;
-		const linesOf = (line: number): number => Math.floor((height - 2 * INSET + GAP) / (line + GAP));
+		const linesOf = (line: number): number => Math.floor((height - 2 * insetIn(height) + GAP) / (line + GAP));
 		const chipsOf = (isNamed: (task: TaskMark) => boolean): Chip[] =>
 			tasks.map((task) => ({
 				task,
