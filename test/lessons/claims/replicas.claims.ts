@@ -2,6 +2,7 @@
 import { isNew } from '../../../src/app/cluster/diagrams/replicas/scene.ts';
 import { replicasView, type TaskMark } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
+import { shortImage } from '../../../src/core/view/versions.ts';
 import type { Claims } from './claims.ts';
 import { watchEarlySites } from './early-sites.ts';
 
@@ -60,6 +61,10 @@ export const claims: Claims = (world, compare) => {
 			for (const task of own.filter(
 				(one) => hasFailed(one) && one.isNewVersion && now - one.since < 5000 && isOpen(one)
 			)) {
+				// A missing image stops being a problem once the machine has it.
+				const stored = [...world.machine(task.node).engine['options'].disk.images.values()];
+				const hasImage = stored.some(({ tags }) => tags.map(shortImage).includes(task.image));
+				if (task.err.includes('No such image') && hasImage) continue;
 				const isShown = nodeRows.some(({ mark, tasks }) => mark.machine === task.node && tasks.some(hasFailed));
 				compare('current failures', `a failure on ${task.node}`, isShown, true);
 			}
