@@ -90,6 +90,15 @@ test("a request that a firewall between the nodes drops ends at the machine's ed
 	expect(hops.at(-1)).toMatchObject({ endsAt: 'edge', hasFailed: true, end: { y: rowOf(frame, 'wrk1')!.y } });
 });
 
+test("an overlay's heading says that it's a network", () => {
+	const create = 'docker service create -d --network back --name';
+	const story = Swarm.swarm(1, 1).do('docker network create -d overlay back', 1);
+	story.do(`${create} db redis`).do(`${create} app --constraint node.role==manager redis`);
+	story.do('docker exec {{container app}} redis-cli -h db ping', 1);
+	const view = ingressView(story.world.view, () => 'worker');
+	for (const width of [574, 700, 974]) expect(wordsOf(layoutOf(view, width))).toContain('network "back"');
+});
+
 test('no path crosses a split', () => {
 	const story = Swarm.swarm(1, 1).do(
 		'docker service create -d --name web -p 8080:80 --constraint node.role==worker nginx'

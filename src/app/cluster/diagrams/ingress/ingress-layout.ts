@@ -137,10 +137,15 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const { networks, firewall } = texts.access;
 	const { network } = stages[1] ?? {};
 	const overlay = network === undefined ? undefined : bandBetween(spans[0]!, spans[1]!, frame);
+	// A bare name wouldn't read as a network's, so its heading may begin left of the band.
+	const networkNames = network ? texts.overlay(network) : [];
 	const headings: Heading[] = [
 		{ x: left, wordings: notes.far.width > 0 && notes.near.width > 0 ? [networks.public] : [] },
 		...spans.flatMap(({ entrance, x }, i) => [
-			{ x: overlay?.x ?? 0, wordings: network && i === 1 ? texts.overlay(network) : [] },
+			{
+				x: Math.min(overlay?.x ?? 0, entrance - 3 * GAP.edge - widthIn(networkNames[1] ?? '', HEADING)),
+				wordings: i === 1 ? networkNames : []
+			},
 			{ x: entrance, wordings: x - entrance > widthIn(firewall, HEADING) ? [firewall] : [] },
 			{ x, wordings: wordingsOf(stages[i]!, texts) }
 		]),
