@@ -504,6 +504,8 @@ export type LifecycleDetail =
 	| { what: 'hanging'; site: string; isHanging: boolean }
 	/** A container's addresses have changed. They're in the order of its interfaces, from eth0. */
 	| { what: 'interfaces'; where: string; id: string; addresses: string[] }
+	/** A container that isn't a task has published these TCP ports on its machine, for as long as it runs. */
+	| { what: 'published'; where: string; id: string; ports: number[] }
 	/** Progress of a task. 'routed' means that it was added to its service's DNS records and load balancer. */
 	| { what: 'pulling' | 'pulled' | 'routed' | 'unrouted'; taskId: string }
 	/** The number of ports that a container listens on has changed. */

@@ -147,6 +147,10 @@ export class ClusterView {
 				const container = this.machine(event.where).containers.get(event.id);
 				if (container) container.addresses = event.addresses;
 			}
+			if (event.what === 'published') {
+				const container = this.machine(event.where).containers.get(event.id);
+				if (container) container.ports = event.ports;
+			}
 			if (event.what === 'hanging') {
 				const site = this.visitors.get(event.site);
 				if (site) site.isHanging = event.isHanging;

@@ -10,6 +10,8 @@ export interface MachineMark {
 	isStranded?: true;
 	/** True if 'down' only means that the manager whose point of view this is has lost contact with the machine. */
 	isPresumed?: true;
+	/** True for a node that has failed while there's no running leader that could notice it. */
+	isUnwatched?: true;
 	condition: 'up' | 'down' | 'off' | 'paused' | 'locked';
 	/**
 	 * Why a running machine is out of contact with this swarm, or '' if it isn't or is already marked down:
@@ -55,6 +57,8 @@ export function markMachine(
 	const leader = view.leader();
 	const isLeader = leader?.machine === name;
 	const condition = conditionOf(view, name);
+	const away = awayOf(view, name, node);
+	const isWatched = leader !== undefined && conditionOf(view, leader.machine) === 'up';
 	return {
 		machine: name,
 		shape: node ? node.role : machine?.isOutside ? 'worker' : shapeOf(name),
@@ -62,7 +66,8 @@ export function markMachine(
 		...(condition === 'up' && isStranded(view, name) && !(node && isFormer(view, name, node)) && { isStranded: true }),
 		...(condition === 'down' && view.seenBy !== '' && view.seenBy !== name && { isPresumed: true }),
 		condition,
-		away: awayOf(view, name, node),
+		away,
+		...(node && !isWatched && (condition !== 'up' || away !== '') && { isUnwatched: true }),
 		state: node?.state ?? 'none',
 		manager:
 			// A promoted node only gets a manager status once it's a Raft voter.

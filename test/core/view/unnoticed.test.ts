@@ -5,6 +5,8 @@ import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
+import { rolloutView } from '../../../src/core/view/rollout/rollout.ts';
+import { NO_SUBJECT } from '../../../src/core/view/subject.ts';
 import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
@@ -94,4 +96,50 @@ test('a job says how many of its tasks have finished', () => {
 		12
 	);
 	expect(CLUSTER_TEXTS.en.replicas.run(replicas(story).services[0]!)).toMatch(/^1 running, [12] of 3 finished$/);
+});
+
+test.each(['power off', 'pause'])('nobody is about to notice a failure after "%s" on the only manager', (fault) => {
+	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 nginx');
+	const words = (): string => {
+		const view = replicas(story);
+		const labels = view.nodeRows.map(({ mark }) => CLUSTER_TEXTS.en.machine.label(mark));
+		return JSON.stringify([replicasText(view, 'en'), replicasText(view, 'zh-CN'), labels]);
+	};
+	story.do('fault power off wrk1', 1);
+	expect(words()).toContain("wrk1 has lost power, but the swarm hasn't noticed yet.");
+	story.do(`fault ${fault} mgr1`, 1);
+	expect(words()).toContain('lost power.');
+	expect(words()).not.toMatch(/noticed|还没有更新|还没有发现/);
+});
+
+test('a killed task is not drawn as running while its report is on the way', () => {
+	const story = Story.swarm(1, 2).do('docker service create -d --name web --replicas 3 nginx');
+	story.do('fault kill task web.2', 0);
+	for (let ms = 0; ms < 1000 && replicas(story).services[0]!.running === 3; ms++) story.do('', 0.001);
+	const view = replicas(story);
+	expect(view.services[0]).toMatchObject({ running: 2, listed: 3 });
+	expect(view.nodeRows.flatMap(({ tasks }) => tasks).filter(({ state }) => state === 'running')).toHaveLength(2);
+	expect(replicasText(view, 'en').sentence).toMatch(/^2 of the 3 replicas of web are running on \w+ and \w+\./);
+});
+
+test("Rollout doesn't count a paused machine's tasks as running", () => {
+	const story = Story.swarm(1, 2).do('docker service create -d --name web --replicas 3 nginx', 60);
+	const running = (): number => rolloutView(story.world.view, story.world.sim.now).rollout!.running;
+	story.do('fault pause wrk1', 1);
+	expect(running()).toBe(2);
+	story.do('fault resume wrk1', 1);
+	expect(running()).toBe(3);
+});
+
+test("Ingress shows a plain container's port as open for as long as the container runs", () => {
+	const story = Story.swarm(1, 1).do('docker run -d --name own -p 8081:80 nginx');
+	const open = (): string[] =>
+		ingressView(story.world.view, shapeOf, undefined, { subject: { ...NO_SUBJECT, ports: [8081] } })
+			.stages[0]!.stops.filter(({ isAbsent, doubt }) => !isAbsent && !doubt)
+			.map(({ machine }) => machine);
+	expect(open()).toEqual(['mgr1']);
+	story.do('docker stop own');
+	expect(open()).toEqual([]);
+	story.do('docker start own');
+	expect(open()).toEqual(['mgr1']);
 });

@@ -331,6 +331,7 @@ export class ContainerNetworking {
 			for (const port of Object.keys(record.config.ExposedPorts ?? {}))
 				if (!wanted.some(([known]) => known === port)) wanted.push([port, '', '']);
 		}
+		const opened: number[] = [];
 		for (const [target, given, address] of wanted) {
 			const port = given === '' || given === '0' ? this.freePort() : Number(given);
 			const everywhere = this.context.era.capabilities.ipv6Ports ? ['0.0.0.0', '::'] : ['0.0.0.0'];
@@ -343,6 +344,7 @@ export class ContainerNetworking {
 				notes.show(NO_UDP);
 			}
 			if (!bridge || !target.endsWith('/tcp')) continue;
+			opened.push(port);
 			this.ports.publish(
 				{
 					port,
@@ -362,6 +364,9 @@ export class ContainerNetworking {
 				instance.scope
 			);
 		}
+		if (service !== undefined || opened.length === 0) return;
+		const { sim, where } = this.context;
+		sim.trace.emit({ type: 'life', what: 'published', where, id: record.id, ports: opened });
 	}
 
 	/**

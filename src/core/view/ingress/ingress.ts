@@ -425,6 +425,12 @@ function stageBehind(own: readonly PublishedPort[], nodes: readonly NodeRow[], c
 	);
 }
 
+/** Returns true if a plain container, such as one of Compose, publishes the port on the machine. */
+function hasContainerOn(port: number, machine: string, view: ClusterView): boolean {
+	const containers = [...(view.machines.get(machine)?.containers.values() ?? [])];
+	return containers.some(({ state, ports }) => (state === 'running' || state === 'paused') && ports?.includes(port));
+}
+
 function idleStages(
 	port: number | undefined,
 	ports: readonly PublishedPort[],
@@ -437,8 +443,11 @@ function idleStages(
 	if (own.length > 0) return [portStage(port, own), stageBehind(own, nodes)];
 	const stops = nodes
 		.filter(({ mark }) => !view.machines.get(mark.machine)?.isOutside)
-		.map(({ mark }) => stopAt(mark.machine, String(port), { isAbsent: true, doubt: 'unpublished' }));
-	return [{ ...portStage(port, []), stops }, ...(services.length > 0 ? [sharedStage(services, 0, nodes)] : [])];
+		.map(({ mark: { machine } }) =>
+			stopAt(machine, String(port), hasContainerOn(port, machine, view) ? {} : { isAbsent: true, doubt: 'unpublished' })
+		);
+	const rule = stops.some(({ isAbsent }) => !isAbsent) ? 'container' : '';
+	return [{ ...portStage(port, []), rule, stops }, ...(services.length > 0 ? [sharedStage(services, 0, nodes)] : [])];
 }
 
 /** Returns the overlay network that two services share. */

@@ -46,6 +46,8 @@ export interface ContainerView {
 	bridges?: readonly { network: string; subnet: string; address: string }[];
 	/** The addresses of the container's interfaces, from eth0. */
 	addresses?: readonly string[];
+	/** The TCP ports that a plain container publishes on its machine while it runs. */
+	ports?: readonly number[];
 	/** The latest health status, or undefined if the container has no health check. */
 	health?: Health;
 }

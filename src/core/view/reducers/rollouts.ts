@@ -9,6 +9,7 @@ import {
 	exit,
 	reduceDetail,
 	hasStarted,
+	setPaused,
 	start,
 	unroute,
 	waitOf,
@@ -82,6 +83,7 @@ export function reduceRollouts(rollouts: Rollouts, event: SeenEvent, before: Clu
 			if (!history) return;
 			history.container = event.id;
 			lives.set(event.id, history);
+			setPaused(history, event.state === 'paused', t);
 			if (event.state === 'created') history.digest = digestOn(before.images, event.where, event.image);
 			else if (event.state === 'running') start(history, t);
 			else if (event.state === 'exited') exit(history, t, event.exitCode);
@@ -123,6 +125,11 @@ export function reduceRollouts(rollouts: Rollouts, event: SeenEvent, before: Clu
 			rollouts.heartbeats.delete(event.node.id);
 			return;
 		case 'machine':
+			for (const history of lives.values()) {
+				if (history.machine !== event.where) continue;
+				const container = before.machines.get(event.where)?.containers.get(history.container);
+				setPaused(history, event.paused || container?.state === 'paused', t);
+			}
 			if (event.power === 'off') losePower(rollouts, event, before);
 			if (event.power === 'off' || event.daemon === 'down') stopTimers(rollouts, event);
 			return;
@@ -212,8 +219,8 @@ function begin(rollouts: Rollouts, { task, t }: EventOf<'task.state'>, cluster: 
 
 function reduceLifecycleEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
 	const { t } = event;
-	if (event.what === 'turn' || event.what === 'programs' || event.what === 'hanging' || event.what === 'interfaces')
-		return;
+	if (event.what === 'turn' || event.what === 'programs' || event.what === 'hanging') return;
+	if (event.what === 'interfaces' || event.what === 'published') return;
 	if ('taskId' in event || 'container' in event) {
 		const history = rollouts.lives.get('taskId' in event ? event.taskId : event.container);
 		if (history) reduceDetail(history, event, t);

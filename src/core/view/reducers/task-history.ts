@@ -42,6 +42,8 @@ export interface TaskHistory {
 	portNumbers?: number[] | undefined;
 	/** The intervals in which the task was in the load balancer. `to` is Infinity for an ongoing interval. */
 	routed: { from: number; to: number }[];
+	/** The intervals in which the task's machine or container was paused. `to` is Infinity for an ongoing interval. */
+	pauses?: { from: number; to: number }[];
 	/** The machines that are still sending requests to the task after its node lost power. */
 	senders: string[];
 	/** Health check results. Only the first of several consecutive passes is recorded. */
@@ -96,6 +98,15 @@ export function start(history: TaskHistory, t: number): void {
 	}
 	enter(history, history.ports > 0 ? 'listening' : 'started', t);
 }
+
+export function setPaused(history: TaskHistory, isPaused: boolean, t: number): void {
+	const last = history.pauses?.at(-1);
+	if (last?.to === Infinity) last.to = isPaused ? Infinity : t;
+	else if (isPaused && !history.end) append((history.pauses ??= []), { from: t, to: Infinity });
+}
+
+export const isPausedAt = ({ pauses = [] }: TaskHistory, t: number): boolean =>
+	pauses.some(({ from, to }) => from <= t && t < to);
 
 export function unroute({ routed }: TaskHistory, t: number): void {
 	const last = routed.at(-1);

@@ -562,7 +562,9 @@ function isOnDownNode({ lost }: TaskMark): boolean {
 function lostOf(task: TaskSummary, isDown: boolean, { running, unnoticed }: TaskIndex): TaskMark['lost'] {
 	if (isEnded(task.state)) return '';
 	if (isDown) return running?.has(task.id) ? 'runs' : 'down';
-	return task.state === 'running' && running?.has(task.id) === false && unnoticed.has(task.nodeId) ? 'unnoticed' : '';
+	if (task.state !== 'running' || running?.has(task.id) !== false) return '';
+	// A task that was told to stop is already drawn as stopping, and its node is about to report the end.
+	return isWanted(task) || unnoticed.has(task.nodeId) ? 'unnoticed' : '';
 }
 
 function bandOf(

@@ -4,7 +4,7 @@ import { changedSettings } from './changed-settings.ts';
 import type { ClusterView } from '../cluster.ts';
 import { isShownFailing } from '../requests/visitors.ts';
 import type { Rollouts, ServiceHistory } from '../reducers/rollouts.ts';
-import type { Ending, TaskHistory, Wait } from '../reducers/task-history.ts';
+import { isPausedAt, type Ending, type TaskHistory, type Wait } from '../reducers/task-history.ts';
 import type { VisitLog } from '../reducers/visit-log.ts';
 import {
 	episodesOf,
@@ -50,7 +50,7 @@ export interface Rollout {
 		| 'pending'
 		| 'changing'
 		| 'steady';
-	/** Number of tasks that were up at the end of the displayed range. */
+	/** Number of tasks that were up at the end of the displayed range, without those that are paused. */
 	running: number;
 	/** The nodes that were lost or, if there are none, the nodes that were drained. */
 	nodes: string[];
@@ -287,12 +287,14 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const isSettled = !window.isLive && window.later === undefined;
 	const isLeftDead = candidate.isGivenUp && window.later === undefined;
 	const lost = bars.filter((bar) => bar.end?.why === 'power' || isOnSilentNode(bar));
+	// The latest episode speaks about the present, even if its chart has stopped growing.
+	const paused = histories.filter((history) => isPausedAt(history, window.later === undefined ? now : to));
 	const troubled = lost.length > 0 ? lost : histories.filter(({ isEvicted }) => isEvicted);
 	return {
 		...window,
 		service: { id: service.id, name: service.name, seq: cluster.seqOf(`service ${service.id}`) },
 		status: state && holds ? state : isLeftDead ? 'given up' : statusOf(rows, culprit, histories, isSettled),
-		running: bars.filter(isUp).length,
+		running: bars.filter((bar) => isUp(bar) && !paused.some(({ task }) => task.id === bar.id)).length,
 		nodes: [...new Set(troubled.map(({ machine }) => machine))].sort(byName),
 		culprit,
 		update: milestones[0] && updateOf(milestones[0], bars, histories),

@@ -76,19 +76,19 @@ export const machine = {
 	},
 	label(mark: MachineMark): string {
 		const condition = mark.state === 'down' && !mark.isPresumed ? machine.condition[mark.condition] : '';
-		const rest = isUnnoticed(mark) ? machine.unnoticed : condition;
+		const rest = isUnnoticed(mark) && !mark.isUnwatched ? machine.unnoticed : condition;
 		return `${mark.machine}, ${machine.kind[mark.shape]}, ${machine.head(mark)}${rest && `, ${rest}`}`;
 	},
 	/** Describes what's wrong with a group of machines in the same state. Returns '' if they're healthy. */
 	trouble(marks: readonly MachineMark[]): string {
 		const names = listSome(marks.map(({ machine }) => machine));
-		const { state, condition, availability, away, isFormer } = marks[0]!;
+		const { state, condition, availability, away, isFormer, isUnwatched } = marks[0]!;
 		const is = marks.length === 1 ? 'is' : 'are';
 		if (isFormer && state === 'down')
 			return `The swarm still lists the old ${marks.length === 1 ? 'node' : 'nodes'} of ${names} as Down.`;
-		if (away === 'left')
-			return `${names} ${marks.length === 1 ? 'has' : 'have'} left the swarm, but the swarm hasn't noticed yet.`;
-		if (away === 'cut') return `${names} can't reach the leader, but the swarm hasn't noticed yet.`;
+		const yet = isUnwatched ? '' : ", but the swarm hasn't noticed yet";
+		if (away === 'left') return `${names} ${marks.length === 1 ? 'has' : 'have'} left the swarm${yet}.`;
+		if (away === 'cut') return `${names} can't reach the leader${yet}.`;
 		if (condition !== 'up') {
 			const what = {
 				down: `Docker isn't running on ${names}`,
@@ -96,7 +96,7 @@ export const machine = {
 				paused: `${names} ${is} paused`,
 				locked: `${names} ${is} locked and ${marks.length === 1 ? 'needs' : 'need'} the unlock key`
 			}[condition];
-			return state === 'ready' ? `${what}, but the swarm hasn't noticed yet.` : `${what}.`;
+			return state === 'ready' ? `${what}${yet}.` : `${what}.`;
 		}
 		if (state !== 'ready') return `${names} ${is} marked ${stateOf(marks[0]!)}.`;
 		if (availability === 'drain') return `${names} ${is} drained, so no tasks run there.`;

@@ -260,7 +260,7 @@ export const replicas = {
 		if (task.copy === 'old') return "it's an old copy: it has been replaced, but its container is still running";
 		if (task.lost === 'runs') return 'its container is still running, but no manager can tell';
 		if (task.lost === 'down') return 'its node is down, so this is the last thing that the managers heard';
-		if (task.lost === 'unnoticed') return "its container isn't running, but the managers haven't noticed yet";
+		if (task.lost === 'unnoticed') return "its container isn't running, though it was at the last report";
 		if (task.err !== '') return errorText(task.err);
 		const { replaces } = task;
 		if (!replaces) return '';

@@ -60,16 +60,17 @@ export const machine: ClusterTexts['machine'] = {
 	},
 	label(mark: MachineMark): string {
 		const condition = mark.state === 'down' && !mark.isPresumed ? machine.condition[mark.condition] : '';
-		const rest = isUnnoticed(mark) ? machine.unnoticed : condition;
+		const rest = isUnnoticed(mark) && !mark.isUnwatched ? machine.unnoticed : condition;
 		return `${mark.machine}，${machine.kind[mark.shape]}，${machine.head(mark)}${rest && `，${rest}`}`;
 	},
 	trouble(marks: readonly MachineMark[]): string {
 		const names = listSome(marks.map(({ machine }) => machine));
-		const { state, condition, availability, away, isFormer } = marks[0]!;
+		const { state, condition, availability, away, isFormer, isUnwatched } = marks[0]!;
 		const all = marks.length === 1 ? '' : '都';
 		if (isFormer && state === 'down') return `集群仍然列出 ${names}以前的节点，状态为 Down。`;
-		if (away === 'left') return `${names}${all}已离开集群，但集群里记录的状态还没有更新。`;
-		if (away === 'cut') return `${names}${all}联系不到领导者，但集群里记录的状态还没有更新。`;
+		const yet = isUnwatched ? '' : '，但集群里记录的状态还没有更新';
+		if (away === 'left') return `${names}${all}已离开集群${yet}。`;
+		if (away === 'cut') return `${names}${all}联系不到领导者${yet}。`;
 		if (condition !== 'up') {
 			const what = {
 				down: `${names}上的 Docker ${all}没有运行`,
@@ -77,7 +78,7 @@ export const machine: ClusterTexts['machine'] = {
 				paused: `${names}${all}已暂停`,
 				locked: `${names}${all}已锁定，需要解锁密钥`
 			}[condition];
-			return state === 'ready' ? `${what}，但集群里的状态还没有更新。` : `${what}。`;
+			return state === 'ready' && !isUnwatched ? `${what}，但集群里的状态还没有更新。` : `${what}。`;
 		}
 		if (state !== 'ready') return `${names}${all}被标记为 ${stateOf(marks[0]!)}。`;
 		if (availability === 'drain') return `${names}${all}处于 Drain 状态，不运行任何任务。`;

@@ -228,7 +228,7 @@ export const replicas: ClusterTexts['replicas'] = {
 		if (task.copy === 'old') return '这是旧副本：任务已被接替，但容器仍在运行';
 		if (task.lost === 'runs') return '容器仍在运行，但管理节点无从得知';
 		if (task.lost === 'down') return '节点已经离线，这是管理节点最后得知的状态';
-		if (task.lost === 'unnoticed') return '容器没有在运行，但管理节点还没有发现';
+		if (task.lost === 'unnoticed') return '容器没有在运行，但上次报告时还在运行';
 		if (task.err !== '') return errorText(task.err);
 		const { replaces } = task;
 		if (!replaces) return '';

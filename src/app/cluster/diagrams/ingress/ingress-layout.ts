@@ -248,7 +248,9 @@ function wordingsOf({ kind, name, port, rule, image, stops }: IngressStage, text
 		kind === 'port'
 			? [
 					texts.heads.port,
-					stops.some(({ doubt }) => doubt === 'unpublished') ? texts.table.portState.unpublished : texts.rules[rule]
+					rule === '' && stops.some(({ doubt }) => doubt === 'unpublished')
+						? texts.table.portState.unpublished
+						: texts.rules[rule]
 				]
 			: [name, image ? texts.container(image) : port > 0 ? texts.onPort(port) : ''];
 	return [`${title} · ${note}`, kind === 'port' ? note : title, title].filter((_, i) => note !== '' || i === 2);
