@@ -104,8 +104,11 @@ function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppV
 	return app.failure(app.link(boxName(view, from, language), receiver), why, app.failed(failure));
 }
 
-/** Returns notes about the application, most important first. */
-export function appNotes(view: AppViewModel, language: Language): AppNote[] {
+/**
+ * Returns notes about the application, most important first.
+ * @param hidesReasons true while the learner is still to work out why requests fail
+ */
+export function appNotes(view: AppViewModel, language: Language, hidesReasons = false): AppNote[] {
 	const texts = CLUSTER_TEXTS[language].app;
 	const services = view.boxes.filter(({ kind }) => kind === 'service');
 	const serviceOf = (key: string): AppBox | undefined => services.find((box) => box.key === key);
@@ -135,6 +138,11 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 		}),
 		...ambiguous(view, language)
 	];
+	// A card shows its service's new settings, so an unfinished update is a cause that the drawing can't show.
+	const unfinished = failing.flatMap(({ to }) => {
+		const box = hidesReasons ? undefined : serviceOf(to);
+		return box && ['updating', 'paused'].includes(box.updateState) ? texts.update[box.updateState]!(box.name) : [];
+	});
 	const isUnlinked = ({ key }: AppBox): boolean => !view.links.some(({ from, to }) => from === key || to === key);
 	const others = [
 		...apart,
@@ -149,7 +157,11 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 			: [])
 	];
 	return [...new Set([...failures.slice(0, 1), ...causes.slice(0, 1), ...failures, ...causes, ...others])].map(
-		(text) => ({ text, isCaption: failures.length === 0 && others.includes(text) && !earlier.includes(text) })
+		(text) => ({
+			text,
+			isCaption:
+				unfinished.includes(text) || (failures.length === 0 && others.includes(text) && !earlier.includes(text))
+		})
 	);
 }
 

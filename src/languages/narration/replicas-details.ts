@@ -1,6 +1,6 @@
 import type { ClusterTexts } from '../en/cluster.ts';
 import { imageName, shortDigest } from '../../core/view/text/names.ts';
-import { explainedTask, timeLeft, type Occasion } from '../../core/view/replicas/explained-task.ts';
+import { explainedTask, hidesReasons, timeLeft, type Occasion } from '../../core/view/replicas/explained-task.ts';
 import type { ReplicasViewModel } from '../../core/view/replicas/replicas.ts';
 import { byStack } from '../../core/view/stacks.ts';
 import type { TextRow, TextTable } from './text-alternative.ts';
@@ -13,6 +13,7 @@ const MAX_VOLUMES = 4;
 export function applicationSentences(
 	view: ReplicasViewModel,
 	volumes: readonly VolumeMark[],
+	occasion: Occasion,
 	texts: ClusterTexts
 ): string[] {
 	const stacks = byStack(view.services).filter(({ stack }) => stack !== '');
@@ -38,7 +39,7 @@ export function applicationSentences(
 		...(volumes.length > MAX_VOLUMES
 			? [texts.volumes.many(volumes.length, volumes.filter(({ hasData }) => hasData).length)]
 			: volumes.map(texts.volumes.label)),
-		...imageSentences(view, texts),
+		...imageSentences(view, occasion, texts),
 		...view.visitors.map(texts.visitors.sentence)
 	];
 }
@@ -103,13 +104,14 @@ export function containerTables({ nodeRows }: ReplicasViewModel, { replicas }: C
 	return rows.length > 0 ? [{ caption: replicas.table.containers, head: replicas.table.containerHead, rows }] : [];
 }
 
-function imageSentences({ images }: ReplicasViewModel, { images: t }: ClusterTexts): string[] {
+function imageSentences({ images }: ReplicasViewModel, occasion: Occasion, { images: t }: ClusterTexts): string[] {
 	if (!images) return [];
 	return [
 		...images.registries.flatMap(({ name, behind, users = [] }) => [
 			...behind.map(t.behind),
 			...users.map(({ service, hasLogin }) => t.userSentence(service, name, hasLogin))
 		]),
+		...(hidesReasons(occasion) ? [] : images.pinned).map(t.pinnedSentence),
 		...[...images.logins.values()].flat().map(t.loginSentence)
 	];
 }

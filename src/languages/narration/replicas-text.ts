@@ -101,7 +101,7 @@ export function replicasSentence(view: ReplicasViewModel, language: Language, oc
 		texts.replicas.sentence({ ...view, services }, used, marks),
 		...featured.filter(({ rules }) => rules.length > 0).map(texts.replicas.rulesSentence),
 		...(hidesReasons(occasion) ? [] : causes),
-		...applicationSentences(view, volumes, texts)
+		...applicationSentences(view, volumes, occasion, texts)
 	];
 	return sentences.join(texts.space);
 }

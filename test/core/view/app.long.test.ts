@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appText } from '../../../src/languages/narration/app-text.ts';
+import { appNotes, appText } from '../../../src/languages/narration/app-text.ts';
 import { appView, type AppLink } from '../../../src/core/view/app/app.ts';
 import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
@@ -44,6 +44,18 @@ describe('the App diagram', () => {
 		const story = blog().do('visitors 80', 5).do(`docker service update -d ${change} blog`, 45);
 		expect(failing(story)).toEqual([expected]);
 		expect(failing(story.do('docker service rollback -d blog', 45))).toEqual([]);
+	});
+
+	it('says below failing requests that an update is unfinished, unless the reason is withheld', () => {
+		const story = Story.swarm(1, 0)
+			.do('docker service create -d --name web --replicas 2 -p 80:80 --update-delay 5m nginx', 60)
+			.do('visitors 80 --expect oolong', 5);
+		const caption = (hidesReasons: boolean): string[] =>
+			appNotes(appView(story.world.view), 'en', hidesReasons).flatMap(({ text, isCaption }) => (isCaption ? text : []));
+		expect(caption(false)).toEqual([]);
+		story.do('docker service update -d --env-add A=1 web', 30);
+		expect(caption(false)).toEqual(['web is being updated, so some tasks may still have the old settings.']);
+		expect(caption(true)).toEqual([]);
 	});
 
 	it("labels a link to a published port with its address, not with the visitor's Host header", () => {

@@ -33,6 +33,7 @@ export const claims: Claims = (world, compare) => () => {
 	compare('veils', 'an incident', imagesView(incidentView(world.view)), {
 		machines: new Map(),
 		registries: [],
+		pinned: [],
 		logins: new Map()
 	});
 };

@@ -81,8 +81,9 @@ export function questionMargin(
 		const [isGuess, isRight] = [index === guess, result?.came.includes(index)];
 		const found = result ? reasonFor(index, question, result, texts) : isGuess ? t.guess : [];
 		const wordings = at === 'replica' ? [...found.map((one) => t.about(name, one)), name] : found;
-		const tone = isRight ? 'good' : isGuess ? 'ink' : 'quiet';
-		return found.length > 0 ? { is: 'words', wordings, tone, isRight, isGuess } : undefined;
+		const hasTick = isRight === true && (at === 'side' || !result?.reasons || index === result.came[0]);
+		const tone = hasTick ? 'good' : isGuess ? 'ink' : 'quiet';
+		return found.length > 0 ? { is: 'words', wordings, tone, isRight, isGuess, hasTick } : undefined;
 	}
 
 	// A row with several replicas speaks about the one that matters most.
@@ -96,7 +97,9 @@ export function questionMargin(
 	const task = result?.reasons?.at === 'node' ? result.reasons.task : undefined;
 	const why = task ? t.placing(task) : [t.why(age), ...(age ? [age] : []), t.why()];
 	const [heading = '', ...shorter] = guess === undefined ? [t.pick] : result ? why : [];
-	return { ...EMPTY_MARGIN, heading, shorter, pointers };
+	const [machine] = targets[result?.came[0] ?? -1] ?? [];
+	const isExplained = guess !== undefined && task && machine;
+	return { ...EMPTY_MARGIN, heading, shorter, pointers, ...(isExplained && { task: { name: task, machine } }) };
 }
 
 /** Returns why a choice came true or didn't, longest first. */

@@ -12,6 +12,8 @@ export interface ImagesView {
 	/** Images by machine. Locally built images and those from private registries come first. */
 	machines: ReadonlyMap<string, ImageName[]>;
 	registries: RegistryMark[];
+	/** The services whose settings name the digest of an image that its tag no longer stands for. */
+	pinned: string[];
 	/** The registry passwords that each machine holds. */
 	logins: ReadonlyMap<string, LoginMark[]>;
 }
@@ -71,6 +73,9 @@ export function imagesView(view: ClusterView): ImagesView {
 	return {
 		machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])),
 		registries,
+		pinned: [...(view.bestStore()?.services.values() ?? [])].flatMap(({ name, image }) =>
+			hasOldImage(view, image, undefined) ? name : []
+		),
 		logins: groupBy(loginsOf(view), ({ machine }) => machine)
 	};
 }
@@ -83,6 +88,43 @@ export function relevantImages({ machines }: ImagesView, machine: string): Image
 	const isOwn = (image: ImageName): boolean => rank(image) < 2;
 	const all = machines.get(machine) ?? [];
 	return [...machines.values()].flat().some(isOwn) ? all.filter(isOwn) : all;
+}
+
+/**
+ * Returns a machine's relevant images once each, with the names to show. A node pulls by digest, so its image has no
+ * tag, and borrows the registry's.
+ */
+export function distinctImages(
+	view: ImagesView,
+	machine: string
+): { image: ImageName; name: string; age: ReturnType<typeof ageOfImage> }[] {
+	const held = view.registries.flatMap((one) => (one.machine === '' ? [] : one.images));
+	const isOf = (image: ImageName, { repository }: ImageName): boolean =>
+		rank(image) === 0 && image.repository.endsWith(`/${repository}`);
+	const heldAs = (image: ImageName): ImageName[] =>
+		held.filter((one) => isOf(image, one) && one.digest === image.digest);
+	const isLeftBehind = (image: ImageName): boolean =>
+		image.tag === '' && held.some((one) => isOf(image, one)) && heldAs(image).length === 0;
+	const leftBehind = [...view.machines.values()].flat().filter(isLeftBehind);
+	const own = relevantImages(view, machine);
+	return own.flatMap((image) => {
+		// A local name says nothing more once the image has a registry's name, nor does a digest that also has a tag.
+		const isRepeated = own.some(
+			(other) =>
+				other !== image &&
+				rank(other) === 0 &&
+				(rank(image) === 1
+					? lastName(other) === lastName(image)
+					: image.tag === '' && other.tag !== '' && other.digest === image.digest)
+		);
+		if (isRepeated) return [];
+		if (isLeftBehind(image)) return { image, name: lastName(image), age: 'old' as const };
+		const tags = heldAs(image);
+		const named = image.tag === '' && tags.length > 0 ? tags[0]! : image;
+		const isOnlyTag = tags.length === 1 && held.filter((one) => isOf(image, one)).length === 1;
+		const isNewer = isOnlyTag && leftBehind.some(({ repository }) => repository === image.repository);
+		return { image, name: lastName(named), age: isNewer ? ('new' as const) : ageOfImage(view, named) };
+	});
 }
 
 /** Returns which image this is, if its name stands for another digest somewhere else. A registry's is the new one. */

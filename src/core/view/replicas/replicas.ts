@@ -106,6 +106,7 @@ export interface SlotCell {
 	difference?: Difference | undefined;
 	/** True if the slot's task is running the service's current version. */
 	isUpdated: boolean;
+	imageAge?: TaskMark['imageAge'];
 	/** True while the slot is being updated. */
 	underWay: boolean;
 }
@@ -591,6 +592,7 @@ function bandOf(
 	const isRollback = service.updateState.startsWith('rollback');
 	const runs = (task: TaskSummary): boolean =>
 		index.running ? isRunning(task, index.running) : task.state === 'running';
+	const ages = new Map(marks.flatMap(({ id, imageAge }) => (imageAge ? [[id, imageAge] as const] : [])));
 	const slots = keys.map((key): SlotCell => {
 		// A slot can have two tasks during an update. Show the newer one.
 		const task = [...(bySlot.get(key) ?? [])].sort((a, b) => b.createdAt - a.createdAt)[0];
@@ -603,6 +605,7 @@ function bandOf(
 			version: task ? versions.labelOf(task) : '',
 			difference: task && versions.differenceOf(task),
 			isUpdated: task?.state === 'running' && versions.isWanted(task),
+			...(task && ages.has(task.id) && { imageAge: ages.get(task.id) }),
 			underWay:
 				updating &&
 				!service.updateState.endsWith('paused') &&

@@ -36,7 +36,7 @@ const update: Partial<Record<string, (name: string) => string>> = {
 
 export const app = {
 	name: 'App diagram',
-	empty: { title: 'No services yet', text: 'starts the services of an application.' },
+	empty: { title: 'No services', text: 'starts the services of an application.' },
 	outside: (hasVisitors: boolean): string => (hasVisitors ? 'Visitors' : 'Clients'),
 	blocked: 'Blocked by a firewall',
 	partlyBlocked: (port: string, machines: readonly string[]): string =>

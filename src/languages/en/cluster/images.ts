@@ -20,6 +20,10 @@ export const images = {
 		`${where} has the image ${imageName(image)}, ${image.digest === '' ? "which hasn't been pushed" : `with digest ${shortDigest(image)}`}.`,
 	behind: ({ service, image }: RegistryMark['behind'][number]): string =>
 		`${service} is still running the old :${image.tag}.`,
+	/** Says why new tasks of a service still get the old image: on its card, and as a sentence. */
+	pinned: "pinned to the old image's digest",
+	pinnedSentence: (service: string): string =>
+		`${service} is pinned to the old image's digest, so its new tasks run that image too.`,
 	needsLogin: 'needs a password',
 	/** Says if a service that uses a private registry carries its password. */
 	user: (service: string, hasLogin: boolean): string => `${service} ${hasLogin ? 'has the' : 'has no'} password`,

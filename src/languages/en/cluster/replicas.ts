@@ -37,7 +37,7 @@ export const replicas = {
 	/** The title of the desired state, longest first. */
 	wanted: (managers: number): string[] => [managers === 1 ? 'The manager wants' : 'The managers want', 'Wanted'],
 	leaderless: ['No leader, so nothing can change', 'No leader'],
-	noServices: 'No services yet',
+	noServices: 'No services',
 	noSwarm: 'No swarm yet',
 	noManagers: 'No managers left',
 	/** Names a side of a partition. */
@@ -80,6 +80,7 @@ export const replicas = {
 	goesTo: (node: string): string => `goes to ${node}`,
 	/** Labels the tasks on a machine that something has just happened to. */
 	tagged: (tasks: readonly string[], tag: string): string => `${listSome(tasks)}: ${tag.toLowerCase()}`,
+	turnover: { created: 'just created', started: 'just started', replaced: 'being replaced' },
 	/** The countdowns of a silent node and of an update's delay, longest first. */
 	downIn: (ms: number): string[] => [
 		`no heartbeat: the leader marks it Down in ${lasting(ms)}`,

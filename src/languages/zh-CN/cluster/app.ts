@@ -28,7 +28,7 @@ const reason = ({ why, status, network }: AppFailure): string =>
 
 export const app: ClusterTexts['app'] = {
 	name: '应用图',
-	empty: { title: '还没有服务', text: '可以启动一个应用的所有服务。' },
+	empty: { title: '没有服务', text: '可以启动一个应用的所有服务。' },
 	outside: (hasVisitors) => (hasVisitors ? '访客' : '客户端'),
 	blocked: '被防火墙拦截',
 	partlyBlocked: (port, machines) => `${port}（只有 ${listSome(machines)} 拦截）`,

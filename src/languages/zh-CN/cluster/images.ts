@@ -17,6 +17,8 @@ export const images: ClusterTexts['images'] = {
 	label: (image: ImageName, where: string): string =>
 		`${where} 有镜像 ${imageName(image)}，${image.digest === '' ? '还没有推送' : `摘要是 ${shortDigest(image)}`}。`,
 	behind: ({ service, image }) => `${service} 运行的仍是旧版 :${image.tag}。`,
+	pinned: '固定在旧镜像的摘要上',
+	pinnedSentence: (service) => `${service} 固定在旧镜像的摘要上，所以新任务运行的也是旧镜像。`,
 	needsLogin: '需要密码',
 	user: (service, hasLogin) => `服务 ${service} ${hasLogin ? '带有密码' : '没有密码'}`,
 	login: ({ registry, service }: LoginMark): string[] =>

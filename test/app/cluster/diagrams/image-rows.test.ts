@@ -20,6 +20,7 @@ const view: ImagesView = {
 			users: [{ service: 'redis', hasLogin: false }]
 		}
 	],
+	pinned: [],
 	logins: new Map([['moby', [{ machine: 'moby', registry, service: '' }]]])
 };
 

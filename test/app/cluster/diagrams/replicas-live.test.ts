@@ -70,7 +70,7 @@ describe('a countdown', () => {
 it.each([
 	['docker service scale -d web=7', /chosen for web\.7: /],
 	['docker service scale -d web=5', /web\.\d: (stop|not needed)/],
-	['docker service update -d --force web', /web\.\d: old/]
+	['docker service update -d --force web', /web\.\d: being replaced/]
 ])('points out what `%s` does for a few seconds, without moving or dimming anything', (command, pattern) => {
 	const { world } = web().do(command, 0.3);
 	const { story } = watchNews(world).read()!;
@@ -89,7 +89,7 @@ it('calls a task new once it has started, also without a story', () => {
 	const words = Array.from({ length: 15 }, () =>
 		wordsIn(layoutOf(story.do('', 1).world.view, { now: story.world.sim.now }))
 	);
-	expect(words.filter((one) => one.includes('web.7: new'))).toHaveLength(3);
+	expect(words.filter((one) => one.includes('web.7: just started'))).toHaveLength(3);
 });
 
 it('rings one of the surplus tasks, and draws all of them as stopping', () => {

@@ -3,11 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { taskStyle } from '../../../../src/app/cluster/diagrams/glyphs/task-style.ts';
 import { replicasLayout, type ReplicasLayout } from '../../../../src/app/cluster/diagrams/replicas/replicas-layout.ts';
 import { sceneOf, type SceneOptions } from '../../../../src/app/cluster/diagrams/replicas/scene.ts';
-import { standingOfReasons, type Asked } from '../../../../src/app/cluster/play/step-margin.ts';
+import { questionMargin, standingOfReasons, type Asked } from '../../../../src/app/cluster/play/step-margin.ts';
 import type { Prediction } from '../../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
 import { lastActionIn } from '../../../../src/core/view/last-action.ts';
-import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
+import { distinctImages, imagesView, withImages } from '../../../../src/core/view/replicas/images.ts';
+import { replicasView, type ReplicasViewModel, type TaskMark } from '../../../../src/core/view/replicas/replicas.ts';
 import { NO_SUBJECT, type Subject } from '../../../../src/core/view/subject.ts';
 import { actionWordings } from '../../../../src/languages/narration/action-text.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
@@ -234,4 +235,63 @@ describe('in words that a stranger knows', () => {
 		const { view, sim } = story.do('docker service rm web api', 2).world;
 		expect(actionWordings(lastActionIn(view, sim.now)!, sim.now, 'en')).toContain('Just now: web and api were removed');
 	});
+});
+
+it('ticks only the chosen node of a tie, and points out no other task than the one that the margin explains', () => {
+	const story = Story.swarm(1, 2).do(create('web')).do('docker service scale -d web=6', 0);
+	const tasksOf = (): TaskMark[] => viewOf(story).nodeRows.flatMap(({ tasks }) => tasks);
+	for (let i = 0; i < 120 && tasksOf().filter(({ state }) => state === 'running').length < 6; i++) story.do('', 0.5);
+	const { name, node, placement } = tasksOf().findLast(({ placement }) => placement?.choice?.kind === 'random')!;
+	const machines = [node, ...['mgr1', 'wrk1', 'wrk2'].filter((one) => one !== node)];
+	const question = { point: { at: 'node', service: 'web', targets: machines.map((one) => [one]) } } as Prediction;
+	const reasons = { at: 'node' as const, task: name, choice: placement!.choice!, findings: [...placement!.nodes] };
+	const margin = questionMargin(
+		{ question, guess: 1, result: { came: [0, 1], reasons } },
+		story.world.view,
+		CLUSTER_TEXTS.en
+	);
+	expect(machines.map((one) => margin.pointers.get(one))).toMatchObject([
+		{ isRight: true, hasTick: true },
+		{ isRight: true, hasTick: false },
+		{ isRight: false, hasTick: false }
+	]);
+	const layout = layoutOf(story, { inMargin: margin.task });
+	expect(tasksIn(layout).flatMap(({ hasRing, task }) => (hasRing ? task.name : []))).toEqual([name]);
+	expect(said(layout.rows).replace(name, '')).not.toMatch(/web\.\d/);
+	expect(said(layoutOf(story).rows)).toContain('just started');
+});
+
+it('says that a service is pinned to an old image, and shows each image once', () => {
+	const name = '127.0.0.1:5000/web:v1';
+	const push = (image: string): string =>
+		`docker pull ${image} && docker tag ${image} web:v1 && docker tag web:v1 ${name} && docker push ${name}`;
+	const story = Story.swarm(1, 1).do('docker service create -d --name registry -p 5000:5000 registry:3');
+	story.do(push('nginx'), 90).do(`docker service create -d --name web --replicas 2 ${name}`, 60);
+	const chips = (): string[][] =>
+		['mgr1', 'wrk1'].map((one) =>
+			distinctImages(imagesView(story.world.view), one)
+				.map(({ name, age }) => `${name} ${age ?? ''}`.trim())
+				.sort()
+		);
+	function drawn(held: Partial<SceneOptions> = {}): { words: string; text: string; looks: string[] } {
+		const view = withImages(viewOf(story), story.world.view);
+		const texts = CLUSTER_TEXTS.en;
+		const scene = sceneOf(view, { now: view.now, texts, ...about('web'), ...held });
+		const layout = replicasLayout([scene], { width: 974, height: 316, texts })(scene);
+		const card = layout.panel.services.find(({ band }) => band.name === 'web')!;
+		return {
+			words: said([card]),
+			text: JSON.stringify(replicasText(view, 'en', held)),
+			looks: card.cells.map(({ look }) => look)
+		};
+	}
+	expect(chips()).toEqual([['web:v1'], ['web:v1']]);
+	expect(JSON.stringify(drawn())).not.toContain('pinned');
+	story.do(push('nginx:alpine'), 90).do('docker service update -d --env-add A=1 web', 60);
+	expect(chips()).toEqual([['web old', 'web:v1 new'], ['web old']]);
+	expect(drawn().words).toContain("pinned to the old image's digest");
+	expect(drawn().text).toContain("web is pinned to the old image's digest");
+	expect(drawn().looks).toEqual(['running', 'running']);
+	for (const held of [{ isAsked: true }, { hidesDiagnosis: true }])
+		expect(JSON.stringify(drawn(held))).not.toContain('pinned');
 });

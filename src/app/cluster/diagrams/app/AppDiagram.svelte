@@ -15,11 +15,13 @@
 
 	interface Props extends DrawingProps<AppViewModel> {
 		subject?: Subject | undefined;
+		/** True while the learner is still to work out why requests fail. */
+		hidesReasons?: boolean | undefined;
 	}
 
-	let { view, size, speed, playing, language, subject = NO_SUBJECT, onfocus, onmenu }: Props = $props();
+	let { view, size, speed, playing, language, subject = NO_SUBJECT, hidesReasons, onfocus, onmenu }: Props = $props();
 	let texts = $derived(CLUSTER_TEXTS[language]);
-	let notes = $derived(appNotes(view, language));
+	let notes = $derived(appNotes(view, language, hidesReasons));
 	let sentence = $derived(appSentence(view, notes, language));
 	let inside = $derived(view.boxes.filter(({ kind }) => kind !== 'outside'));
 	let peek = $derived(size === 'peek');

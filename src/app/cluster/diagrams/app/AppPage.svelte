@@ -7,14 +7,38 @@
 	import { provideLastAction } from '../rows/last-action.svelte.ts';
 	import AppDiagram from './AppDiagram.svelte';
 
-	let { source, now, speed, playing, form, narrow, language, still, subject, isAsked, onpick, onmenu }: DiagramProps =
-		$props();
+	let {
+		source,
+		now,
+		speed,
+		playing,
+		form,
+		narrow,
+		language,
+		still,
+		subject,
+		isAsked,
+		hidesDiagnosis,
+		onpick,
+		onmenu
+	}: DiagramProps = $props();
 	provideLastAction(() => ({ source, now, language, still, hidesWhy: isAsked }));
 	let view = $derived(appView(source.cluster));
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => appText(view, language)}>
 	{#snippet drawn(size)}
-		<AppDiagram {view} {now} {speed} {playing} {size} {language} {subject} onfocus={onpick} {onmenu} />
+		<AppDiagram
+			{view}
+			{now}
+			{speed}
+			{playing}
+			{size}
+			{language}
+			{subject}
+			hidesReasons={isAsked || hidesDiagnosis}
+			onfocus={onpick}
+			{onmenu}
+		/>
 	{/snippet}
 </DrawingOrText>

@@ -74,8 +74,8 @@
 			role="graphics-symbol"
 			aria-label={t.reason(machine, pointer)}
 		>
-			<rect class={['reason', { guess: pointer.isGuess, right: pointer.isRight }]} {...box} rx="6" />
-			{#if pointer.isRight}{@render sign(ICONS.check, box)}{/if}
+			<rect class={['reason', { guess: pointer.isGuess, right: pointer.hasTick }]} {...box} rx="6" />
+			{#if pointer.hasTick}{@render sign(ICONS.check, box)}{/if}
 			<Labels {labels} />
 		</g>
 	{/if}

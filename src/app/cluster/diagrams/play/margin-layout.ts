@@ -58,7 +58,7 @@ export function marginLayout(
 			return { machine, pointer, x, y: middle - height / 2, width, height, labels: [label] };
 		}
 		const font = pointer.tone === 'quiet' ? sans(11) : STRONG;
-		const left = x + (pointer.isRight ? SIGN + 1 : 5);
+		const left = x + (pointer.hasTick ? SIGN + 1 : 5);
 		const most = Math.max(1, Math.floor((row.height - 2) / LINE));
 		const wrapped = pointer.wordings.map((text) => linesIn(text, x + width - 3 - left, font));
 		const lines = wrapped.find(({ length }) => length <= Math.min(most, 3)) ?? [];

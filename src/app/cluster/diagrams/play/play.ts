@@ -11,10 +11,13 @@ export interface Preview {
 	obstacle?: string;
 }
 
-/** A choice of a prediction, or what the simulation says about it. `isRight` is undefined until it has decided. */
+/**
+ * A choice of a prediction, or what the simulation says about it. `isRight` is undefined until it has decided.
+ * Several choices can be right, but only what has happened has a tick.
+ */
 export type Pointer =
 	| { is: 'choice'; index: number; label: string; name: string }
-	| { is: 'words'; wordings: string[]; tone: Tone; isGuess: boolean; isRight: boolean | undefined };
+	| { is: 'words'; wordings: string[]; tone: Tone; isGuess: boolean; isRight: boolean | undefined; hasTick: boolean };
 
 export interface DrawnShape extends GoalShape {
 	present: number;
@@ -25,6 +28,8 @@ export interface Margin {
 	heading: string;
 	/** Alternatives for a narrow margin, longest first. */
 	shorter?: readonly string[];
+	/** The task that the reasons are about, and where it went. */
+	task?: { name: string; machine: string };
 	/** By machine. */
 	pointers: ReadonlyMap<string, Pointer>;
 	/** The replicas that can be chosen, by name. */

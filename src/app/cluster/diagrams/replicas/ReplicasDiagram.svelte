@@ -76,12 +76,16 @@
 	let isTimed = $derived(dependsOnTime(view));
 	let sceneNow = $derived(isTimed ? textNow : view.now);
 
+	let placedName = $derived(space.play?.margin?.task?.name);
+	let placedOn = $derived(space.play?.margin?.task?.machine);
+
 	let present = $derived.by((): Scene => {
 		const isHurried = playing && speed >= 1;
 		const waiting = view.waiting.filter(
 			(task) => !isHurried || task.err !== '' || sceneNow - task.createdAt >= NOTICEABLE_MS
 		);
-		return sceneOf({ ...view, waiting }, { now: sceneNow, texts, recent, subject, isAsked, hidesDiagnosis });
+		const inMargin = placedName && placedOn ? { name: placedName, machine: placedOn } : undefined;
+		return sceneOf({ ...view, waiting }, { now: sceneNow, texts, recent, subject, isAsked, hidesDiagnosis, inMargin });
 	});
 	/** The scenes of a story's moments, by their index. */
 	let frames = $derived(

@@ -1,9 +1,8 @@
 // Lays out images and passwords as chips: in the machines' rows, and on the registries' sheets below the panel.
-import type { ImageName } from '../../../../core/trace-events.ts';
 import {
 	ageOfImage,
+	distinctImages,
 	lastName,
-	relevantImages,
 	type ImagesView,
 	type RegistryMark
 } from '../../../../core/view/replicas/images.ts';
@@ -43,10 +42,8 @@ const MAX_IMAGES = 4;
 
 export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
 	const pushed = new Set(view.registries.flatMap(({ images }) => images.map(lastName)));
-	function imageChips(all: readonly ImageName[], most: number, where: string, width: number): Chip[] {
-		const shown = all.slice(0, most).map((image, i) => {
-			const name = lastName(image);
-			const age = ageOfImage(view, image);
+	function imageChips(all: ReturnType<typeof distinctImages>, most: number, where: string, width: number): Chip[] {
+		const shown = all.slice(0, most).map(({ image, name, age }, i) => {
 			// The image that was tagged for a registry also keeps the name that it was built with.
 			const local = name === imageName(image) && pushed.has(name) ? t.local : t.notPushed;
 			const detail = image.digest === '' ? local : age === 'other' ? `@${shortDigest(image)}` : age ? t.age[age] : '';
@@ -57,7 +54,7 @@ export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): Imag
 	}
 	return {
 		onNode(machine, width) {
-			const images = relevantImages(view, machine);
+			const images = distinctImages(view, machine);
 			const logins = (wording: number): Chip[] =>
 				(view.logins.get(machine) ?? []).map((login, i) =>
 					chip(`${machine} login ${i}`, 'key', t.loginSentence(login), [t.login(login)[wording]!, sans(11)], '', width)
@@ -69,7 +66,9 @@ export function imagePlacer(view: ImagesView, { images: t }: ClusterTexts): Imag
 		},
 		registries: (width) =>
 			view.registries.map((registry) => {
-				const images = registry.images.toReversed();
+				const images = registry.images
+					.toReversed()
+					.map((image) => ({ image, name: lastName(image), age: ageOfImage(view, image) }));
 				return sheetOf(registry, imageChips(images, MAX_IMAGES, t.where(registry), width - 2 * SHEET_PAD), width, t);
 			})
 	};

@@ -61,10 +61,22 @@ export function remarkOf(
 }
 
 /** Labels a row's tasks with a tag. */
-export function tagged(tasks: readonly TaskMark[], tag: string, { replicas }: ClusterTexts): Remark | undefined {
+function tagged(tasks: readonly TaskMark[], tag: string, { replicas }: ClusterTexts): Remark | undefined {
 	const [task] = tasks;
 	const names = tasks.map(({ shortName }) => shortName);
 	return task && { note: { wordings: [replicas.tagged(names, tag), tag], tone: 'ink' }, task };
+}
+
+/** Says that a row's tasks are coming or going. The words mean nothing without the names, so there's no short form. */
+export function turnover(
+	tasks: readonly TaskMark[],
+	tag: 'old' | 'new',
+	{ replicas: t }: ClusterTexts
+): Remark | undefined {
+	const [task] = tasks;
+	const what = tag === 'old' ? 'replaced' : tasks.every(({ state }) => state === 'running') ? 'started' : 'created';
+	const names = tasks.map(({ shortName }) => shortName);
+	return task && { note: { wordings: [t.tagged(names, t.turnover[what])], tone: 'ink' }, task };
 }
 
 /**
@@ -89,6 +101,8 @@ export function newsOf(
 			const wordings = texts.replicas.chosen(task.shortName, choice);
 			return { note: { wordings, tone: 'good', sign: 'yes' }, traffic: 'to machine', task };
 		}
+		if (task && (moment.tag === 'old' || moment.tag === 'new'))
+			return { ...remark, ...turnover(tasks, moment.tag, texts)! };
 		const tag = moment.tag ? texts.moments.tags[moment.tag] : remark?.note.wordings.at(-1);
 		if (task && tag) return { ...remark, ...tagged(tasks, tag, texts)! };
 		if (remark) return remark;

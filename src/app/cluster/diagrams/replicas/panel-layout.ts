@@ -256,8 +256,14 @@ function head({ view, isAsked }: Scene, lines: Lines, detail: Detail, { replicas
 	return { labels: lines.labels, managers, bottom };
 }
 
-const lookOf = ({ running, isUpdated, version, state }: SlotCell): TaskStyle =>
-	running ? (isUpdated && version !== '' ? 'updated' : 'running') : state === 'complete' ? 'done' : 'ghost';
+const lookOf = ({ running, isUpdated, version, state, imageAge }: SlotCell): TaskStyle =>
+	running
+		? (imageAge ? imageAge === 'new' : isUpdated && version !== '')
+			? 'updated'
+			: 'running'
+		: state === 'complete'
+			? 'done'
+			: 'ghost';
 
 /** Returns a service as the managers list it. The panel is theirs, so it doesn't know what they haven't noticed. */
 function asListed(band: ServiceBand): ServiceBand {
@@ -273,7 +279,7 @@ function summary(
 	scene: Scene,
 	lines: Lines,
 	detail: Card,
-	{ replicas: t }: ClusterTexts
+	{ replicas: t, images }: ClusterTexts
 ): Pick<PlacedService, 'labels' | 'cells' | 'buttons'> & { bottom: number } {
 	const px = detail.hasNotes ? 12 : 11;
 	const room = lines.width - SWATCH;
@@ -344,6 +350,8 @@ function summary(
 	);
 	if (copies.length > 0 && detail.hasNotes)
 		lines.add(t.oldCopies(copies.length), sans(11, 600), 'bad', { indent: SWATCH });
+	if (detail.hasNotes && !scene.hidesReasons && scene.view.images?.pinned.includes(band.name))
+		lines.add(images.pinned, sans(11, 600), 'ink', { indent: SWATCH });
 	for (const rule of detail.hasRules ? band.rules : [])
 		lines.add(t.rule(rule), sans(detail.ruled === Infinity ? 12 : 11), 'ink', {
 			indent: SWATCH,

@@ -24,7 +24,7 @@ import { refusalsIn } from '../../../../core/view/text/findings.ts';
 import { isEnded } from '../../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { subtitlesOf, type Subtitle } from '../rows/row-head.ts';
-import { newsOf, remarkOf, tagged, verdictOf, type Note, type Traffic } from './notes.ts';
+import { newsOf, remarkOf, turnover, verdictOf, type Note, type Traffic } from './notes.ts';
 
 /** How an element is drawn in relation to the others. */
 export type Emphasis = 'subject' | 'usual' | 'dim';
@@ -81,6 +81,8 @@ export interface SceneOptions extends Occasion {
 	texts: ClusterTexts;
 	/** The moments that have only just happened, which the live diagram points out. */
 	recent?: readonly Moment[] | undefined;
+	/** The task that the margin explains. It has the ring, and the rows have no news about other tasks. */
+	inMargin?: { name: string; machine: string } | undefined;
 }
 
 /** How long a task stays in view after it was stopped, and counts as new after it has started, in virtual ms. */
@@ -106,7 +108,7 @@ export function dependsOnTime(view: ReplicasViewModel): boolean {
 }
 
 export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
-	const { now, texts, moment, recent = [], isAsked = false, subject = NO_SUBJECT } = options;
+	const { now, texts, moment, recent = [], inMargin, isAsked = false, subject = NO_SUBJECT } = options;
 	const featured = subject.services.flatMap((service) => view.services.filter(({ name }) => name === service));
 	const rules = featured.flatMap((band) => band.rules);
 	const sizeOf = ({ isPlain, service }: TaskMark): Size =>
@@ -153,13 +155,15 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 		const drawn = [...boxesOf(node), ...history.filter((task) => isLingering(task, now) || named.includes(task.id))];
 		// A story only follows a few tasks, and a figure has none.
 		const isInFocus = (task: TaskMark): boolean => sizeOf(task) !== 'small';
-		const fresh = node.tasks.filter((task) => isNew(task, now) && isInFocus(task));
+		const isInMargin = ({ name }: TaskMark): boolean => own === inMargin?.machine && name === inMargin?.name;
+		const hasNews = inMargin ? isInMargin : isInFocus;
+		const fresh = node.tasks.filter((task) => isNew(task, now) && hasNews(task));
 		const news =
 			moment || isAsked
 				? undefined
-				: (newsOf(recent, node, drawn.filter(isInFocus), leader, texts) ??
-					tagged(fresh, texts.moments.tags.new, texts));
-		const tasks = drawn.map((task) => taskScene(task, news?.task));
+				: (newsOf(recent, node, drawn.filter(hasNews), leader, texts) ?? turnover(fresh, 'new', texts));
+		const pointedAt = news?.task ?? (inMargin && node.tasks.findLast(isInMargin));
+		const tasks = drawn.map((task) => taskScene(task, pointedAt));
 		// A global service's task waits on its own node.
 		const stuck = moment || hidesReasons(options) ? undefined : node.tasks.filter(isInFocus).find(isRefused);
 		const placement = (stuck ?? explained)?.placement;
