@@ -1,4 +1,5 @@
 import type { Language } from '../../core/locale/languages.ts';
+import type { ClusterTexts } from '../en/cluster.ts';
 import { ageOf } from './age.ts';
 import { explain } from './explain.ts';
 import { isOpen, type IngressRequest, type IngressViewModel } from '../../core/view/ingress/ingress.ts';
@@ -28,6 +29,14 @@ function portSentences({ ports, rows, port: shown }: IngressViewModel, language:
 			const sentence = texts.published(port, open.length, nodes);
 			return blocked.length > 0 ? sentence + space + texts.access.blockedOn(blocked) : sentence;
 		});
+}
+
+/** Explains the firewalls in front of the shown port. DOCKER-USER is only named where one of its rules blocks the port. */
+export function firewallKeys({ stages }: IngressViewModel, { access }: ClusterTexts['ingress']): string[] {
+	const gates = stages.flatMap(({ stops }) => stops.flatMap(({ gate }) => gate ?? []));
+	if (gates.some(({ chain }) => chain === 'DOCKER-USER')) return [access.dockerUser];
+	const bypassed = gates.find(({ bypasses }) => bypasses)?.bypasses;
+	return bypassed ? [access.bypasses(bypassed)] : [];
 }
 
 /** Builds the text alternative of the Ingress diagram. */
@@ -107,6 +116,8 @@ export function ingressText(view: IngressViewModel, language: Language, { now = 
 		...(isUnpublished ? [texts.notPublished(port!)] : view.ports.length > 0 ? [] : [texts.nothingPublished]),
 		...portSentences(view, language),
 		...(pending.length > 0 ? [texts.pending(pending) + stop] : []),
+		...(view.starting.length > 0 ? [texts.starting(view.starting)] : []),
+		...firewallKeys(view, texts),
 		...(view.requests > 0 ? [texts.total(view.requests, view.failures)] : []),
 		...(burst
 			? [
@@ -121,7 +132,8 @@ export function ingressText(view: IngressViewModel, language: Language, { now = 
 		...(story ? [story.headline, ...story.details] : []),
 		...(flight?.isExposed ? [texts.exposed + stop] : []),
 		...(flight?.entry ? [texts.entries[flight.entry]] : []),
-		...(age ? [texts.endedAgo(age)] : [])
+		...(age ? [texts.endedAgo(age)] : []),
+		...(!burst && stages.some(({ stops }) => stops.some(({ count }) => count > 0)) ? [texts.key.total] : [])
 	];
 	tables.push(...labelTables(view.replicas, language));
 	return { sentence: sentences.join(space), tables: tables.filter(({ rows }) => rows.length > 0) };

@@ -2,6 +2,7 @@ import type { Language } from '../../core/locale/languages.ts';
 import type { RaftViewModel } from '../../core/view/raft/raft.ts';
 import type { ReplicasViewModel } from '../../core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
+import { absenceNotes } from './raft-absences.ts';
 import { scriptsOf } from './raft-script.ts';
 
 /** A diagram's text alternative: a summary and tables, built from the same view model as the diagram. */
@@ -110,7 +111,8 @@ export function labelTables({ nodeRows }: ReplicasViewModel, language: Language)
 
 export function raftSentence(view: RaftViewModel, language: Language, isAsked = false): string {
 	const texts = CLUSTER_TEXTS[language].raft;
-	return texts.withLinks(texts.sentence(view, isAsked), view);
+	const notes = absenceNotes(view, CLUSTER_TEXTS[language], isAsked);
+	return texts.withLinks([texts.sentence(view, isAsked), ...notes].join(CLUSTER_TEXTS[language].space), view);
 }
 
 const isLogKnown = (view: RaftViewModel, machine: string): boolean =>

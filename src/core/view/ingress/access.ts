@@ -34,7 +34,7 @@ export interface MachineAccess {
 
 /** What a firewall does with outside requests to one port. */
 export interface FirewallGate {
-	/** 'ufw' or the name of an iptables chain. '' for an unblocked port that Docker didn't publish. */
+	/** 'ufw' or the iptables chain that blocks the port. For an unblocked port, 'Docker' if it's published, or else ''. */
 	chain: string;
 	action: 'pass' | 'drop' | 'reject';
 	port: number;
@@ -139,7 +139,7 @@ export function gatesOf(port: number, machines: readonly string[], view: Cluster
 		if (!access) continue;
 		const { outside, published } = access;
 		gates.set(machine, {
-			chain: outside?.by ?? (published ? 'DOCKER-USER' : ''),
+			chain: outside?.by ?? (published ? 'Docker' : ''),
 			action: !outside ? 'pass' : outside.rejects ? 'reject' : 'drop',
 			port,
 			bypasses: outside ? undefined : published?.bypasses

@@ -34,6 +34,8 @@ export interface IngressViewModel {
 	port: number | undefined;
 	/** The names of the tasks behind that port that have no node yet. */
 	pending: string[];
+	/** The names of the tasks behind that port, if it's closed on every node and all of them are still starting. */
+	starting: string[];
 	/**
 	 * The diagram's columns: one per hop of the request, with all possible targets of that hop. Without a request, they
 	 * show a port and its tasks.
@@ -139,6 +141,8 @@ const CLIENTS = /\b(?:curl|wget|redis-cli|telnet|nc|ab)\b/;
 
 /** The ports on which nodes talk to each other. */
 const SWARM_PORTS = [2377, 4789, 7946];
+
+const STARTING: readonly TaskMark['state'][] = ['assigned', 'accepted', 'preparing', 'ready', 'starting'];
 
 /** What the diagram prefers, and what it holds back. */
 export interface IngressFocus {
@@ -270,6 +274,10 @@ export function ingressView(
 	const pending = [...(store?.tasks.values() ?? [])].filter(
 		(task) => task.state === 'pending' && isWanted(task) && behind.has(store!.services.get(task.serviceId)?.name ?? '')
 	);
+	const entrances = ports.filter(({ port }) => port === entrance?.port).flatMap((one) => one.nodes);
+	const awaited = entrances.flatMap(({ tasks }) => tasks);
+	const isOpening =
+		!entrances.some(({ state }) => isOpen(state)) && awaited.every(({ state }) => STARTING.includes(state));
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
 		replicas,
@@ -281,6 +289,7 @@ export function ingressView(
 		burst,
 		port: entrance?.port,
 		pending: pending.map(({ name }) => withoutId(name)),
+		starting: isOpening && !isAsked && !hidesDiagnosis ? awaited.map(({ name }) => name) : [],
 		stages,
 		traffic: trafficOf(stages, journey?.by === 'visitor' ? visitPaths : beside.map(once).reverse(), since),
 		last,

@@ -36,8 +36,7 @@ const access = {
 	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
 	blocks: (ports: readonly string[]): string => `firewall blocks ${ports.join(' ')}`,
 	changed: (machines: readonly string[]): string => `The firewall on ${machines.join(', ')} was changed`,
-	on: (isVeiled: boolean): string =>
-		isVeiled ? 'firewall on, rules not shown' : 'firewall on, but blocks no port in use',
+	on: (isVeiled: boolean): string => (isVeiled ? 'firewall on, rules not shown' : 'firewall on'),
 	dockerUser: "DOCKER-USER has the firewall's rules for published ports.",
 	none: 'no firewall',
 	swarmOpen: 'swarm ports open',
@@ -49,7 +48,7 @@ const access = {
 				: access.none,
 	verdict: (action: FirewallGate['action'], port: number | string): string =>
 		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
-	bypasses: (chain: string): string => `this port skips ${chain}`,
+	bypasses: (chain: string): string => `Docker's published ports get past the firewall (${chain}).`,
 	gate: ({ chain, action, port, bypasses }: FirewallGate): string =>
 		`${chain || 'The firewall'} ${access.verdict(action, port)} from outside${bypasses ? `, bypassing ${bypasses}` : ''}`,
 	blockedOn: (machines: readonly string[]): string => `A firewall blocks it from outside on ${machines.join(', ')}.`,
@@ -80,6 +79,8 @@ export const ingress = {
 	otherPorts: 'Other ports',
 	pending: (names: readonly string[]): string =>
 		names.length === 1 ? `${names[0]} is pending` : `${names.length} tasks are pending`,
+	starting: (names: readonly string[]): string =>
+		`The port is closed while ${names.length === 1 ? `${names[0]} is` : `${names.length} tasks are`} starting.`,
 	overlay: (name: string): string[] => [`overlay network "${name}"`, `network "${name}"`, name],
 	key: {
 		count: (n: number, isTotal: boolean): string => `×${n}: ${count(n, 'answer')}${isTotal ? ' so far' : ''}`,

@@ -75,10 +75,12 @@ export const raft = {
 		const troubles = [delayMs > 0 && `takes ${delayMs}${THIN_SPACE}ms`, loss > 0 && `loses ${percent(loss)}`];
 		return `The link ${a}–${b} ${isCut ? 'is cut' : troubles.filter(Boolean).join(' and ')}.`;
 	},
-	reconnecting: (managers: readonly string[]): string =>
-		`${list(managers)} ${managers.length === 1 ? "hasn't" : "haven't"} reconnected to the leader yet.`,
+	reconnecting: (managers: readonly string[], areCandidates: boolean): string =>
+		`${list(managers)} ${managers.length === 1 ? "hasn't" : "haven't"} reconnected to the leader yet${areCandidates ? `, so ${managers.length === 1 ? 'it keeps' : 'they keep'} asking for votes` : ''}.`,
 	stillCounts: (managers: readonly string[]): string =>
 		`${list(managers)} ${managers.length === 1 ? 'has left, but is' : 'have left, but are'} still on the list of managers.`,
+	oldCopies: 'Striped tasks are old copies, still running.',
+	term: 'Each election starts a new term.',
 	tasks: 'Tasks',
 	/** The panel's texts. A list has one wording for a wide panel, and one for a narrow one. */
 	panel: {

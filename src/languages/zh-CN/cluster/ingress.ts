@@ -11,7 +11,7 @@ const access: ClusterTexts['ingress']['access'] = {
 	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
 	blocks: (ports) => `防火墙拦截 ${ports.join(' ')}`,
 	changed: (machines) => `${machines.join('、')} 的防火墙规则已修改`,
-	on: (isVeiled) => (isVeiled ? '防火墙已开启，规则未显示' : '防火墙已开启，但没有拦截在用的端口'),
+	on: (isVeiled) => (isVeiled ? '防火墙已开启，规则未显示' : '防火墙已开启'),
 	dockerUser: '防火墙对已发布端口的规则写在 DOCKER-USER 里。',
 	none: '没有防火墙',
 	swarmOpen: '集群端口已放行',
@@ -22,7 +22,7 @@ const access: ClusterTexts['ingress']['access'] = {
 				? access.on(isVeiled)
 				: access.none,
 	verdict: (action, port) => `${{ pass: '放行', drop: '丢弃', reject: '拒绝' }[action]} ${port}`,
-	bypasses: (chain) => `此端口绕过 ${chain}`,
+	bypasses: (chain) => `Docker 发布的端口会绕过防火墙（${chain}）。`,
 	gate: ({ chain, action, port, bypasses }) =>
 		`${chain ? `${chain} ` : '防火墙'}${access.verdict(action, port)} 端口的外部请求${bypasses ? `，绕过了 ${bypasses}` : ''}`,
 	blockedOn: (machines) => `${machines.join('、')} 的防火墙不允许从外部访问它。`,
@@ -46,6 +46,7 @@ export const ingress: ClusterTexts['ingress'] = {
 	others: ['其他任务', '其他'],
 	otherPorts: '其他端口',
 	pending: (names) => (names.length === 1 ? `${names[0]} 等待调度` : `${names.length} 个任务等待调度`),
+	starting: (names) => `${names.length === 1 ? `${names[0]} ` : `${names.length} 个任务`}还在启动，端口暂未开放。`,
 	overlay: (name) => [`覆盖网络 ${name}`, `网络 ${name}`, name],
 	key: {
 		count: (n, isTotal) => `×${n}：${isTotal ? '累计' : ''}响应 ${n} 次`,

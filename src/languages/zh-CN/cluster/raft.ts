@@ -59,7 +59,10 @@ export const raft: ClusterTexts['raft'] = {
 	},
 	stillCounts: (managers) => `${list(managers)} 已经离开，但还在管理节点的名单上。`,
 	tasks: '任务',
-	reconnecting: (managers) => `${list(managers)} 还没有重新连上领导者。`,
+	reconnecting: (managers, areCandidates) =>
+		`${list(managers)} 还没有重新连上领导者${areCandidates ? '，所以仍在拉票' : ''}。`,
+	oldCopies: '带斜纹的任务是旧副本，仍在运行。',
+	term: '每次选举都会开始一个新任期。',
 	panel: {
 		needs: ({ needed, of }) => `法定人数：${of} 个中需要 ${needed} 个`,
 		count: ({ of }) => `共 ${of} 个管理节点`,

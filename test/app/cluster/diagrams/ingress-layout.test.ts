@@ -206,7 +206,11 @@ test('a request ends at the firewall that drops it, and passes the one that Dock
 	expect(bare.frame.rows.map(({ node }) => node.mark.shape)).toEqual(['worker', 'manager']);
 	run('ufw allow 22; ufw enable');
 	const open = tryPort(960);
-	expect(open.text).toContain('DOCKER-USER lets 8080 through from outside, bypassing ufw');
+	expect(open.text).toContain('Docker lets 8080 through from outside, bypassing ufw');
+	expect(open.text).not.toContain('DOCKER-USER');
+	expect(open.gates.map(wordsOf)).toEqual(['Docker lets 8080 through']);
+	for (const said of [open.text, wordsOf(open.panel)])
+		expect(said).toContain('published ports get past the firewall (ufw)');
 	expect(open.text).toContain('"eth0 203.0.113.1","open: 22 8080; blocked: 2377 4789 7946"');
 	expect(open.hops[0]!.end.x).toBeGreaterThan(open.gates[0]!.x + open.gates[0]!.width);
 	run('iptables -I DOCKER-USER -i eth0 -j DROP');
@@ -215,4 +219,14 @@ test('a request ends at the firewall that drops it, and passes the one that Dock
 		expect(gates.map(wordsOf)).toEqual(['DOCKER-USER drops 8080']);
 		expect(hops.at(-1)!.end.x).toBeLessThan(gates[0]!.x);
 	}
+});
+
+test('a port that is closed while its task starts says so, unless that would give an answer away', () => {
+	const story = Swarm.swarm(1, 1).do('docker service create -d --name db -p 6379:6379 redis', 0.5);
+	const modelOf = (focus = {}): IngressViewModel => ingressView(story.world.view, () => 'worker', undefined, focus);
+	for (const said of [wordsOf(layoutOf(modelOf()).panel), ingressText(modelOf(), 'en').sentence])
+		expect(said).toContain('The port is closed while db.1 is starting.');
+	for (const focus of [{ isAsked: true }, { hidesDiagnosis: true }]) expect(modelOf(focus).starting).toEqual([]);
+	story.do('docker service ls', 30);
+	expect(modelOf().starting).toEqual([]);
 });

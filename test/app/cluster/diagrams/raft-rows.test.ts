@@ -197,3 +197,22 @@ it("doesn't point at the machine with a blocked port while the diagnosis is with
 	story.do('fault power off wrk2', 1);
 	expect(textOf(true)).toContain('no power');
 });
+
+describe('the panel and the text version', () => {
+	it('explain a candidate after a repair, its old copies, and terms', () => {
+		const story = Story.swarm(3, 0).do('docker service create -d --name web --replicas 3 nginx', 20);
+		story.do('fault partition mgr3', 60).do('fault heal', 1);
+		const words = wordsOf(layoutOf(story));
+		for (const said of [words, raftText(viewOf(story), 'en').sentence])
+			expect(said).toContain("mgr3 hasn't reconnected to the leader yet, so it keeps asking for votes.");
+		expect(words).toContain('Striped tasks are old copies');
+		expect(words).toContain('Each election starts a new term.');
+		expect(wordsOf(layoutOf(story, { isAsked: true }))).not.toMatch(/keeps asking|new term/);
+	});
+
+	it('say that a manager that has left still counts', () => {
+		const story = Story.swarm(3, 0).do('mgr3$ docker swarm leave --force', 30);
+		for (const said of [wordsOf(layoutOf(story)), raftText(viewOf(story), 'en').sentence])
+			expect(said).toContain('mgr3 has left, but is still on the list of managers.');
+	});
+});

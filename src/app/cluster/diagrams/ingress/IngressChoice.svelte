@@ -1,6 +1,7 @@
 <!-- @component Lets the learner choose which request or port the Ingress diagram shows, at the bottom of its panel. -->
 <script lang="ts">
 	import type { Language } from '../../../../core/locale/languages.ts';
+	import { groupBy } from '../../../../core/view/group-by.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Box } from '../layout/boxes.ts';
@@ -44,8 +45,11 @@
 		{/if}
 		{#if !flight && !shownPort && view.port}<option value="" disabled>{t.port(view.port)}</option>{/if}
 		<optgroup label={t.table.ports}>
-			{#each ports as { key, port, service, target }, i (i)}<option value={key}>{port} → {service}:{target}</option
-				>{/each}
+			{#each groupBy(ports, ({ port }) => String(port)) as [port, same] (port)}
+				<option value={same[0]!.key}
+					>{port} → {same.map(({ service, target }) => `${service}:${target}`).join(', ')}</option
+				>
+			{/each}
 		</optgroup>
 	</select>
 </div>

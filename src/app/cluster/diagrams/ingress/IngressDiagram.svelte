@@ -173,7 +173,7 @@
 						moves={moves && (playing || still !== undefined)}
 					/>{/if}
 				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
-				{#if turn}<NextTurn {...turn} wordings={[texts.ingress.nextConnection, texts.play.next]} />{/if}
+				{#if turn}<NextTurn {...turn} {layout} wordings={[texts.ingress.nextConnection, texts.play.next]} />{/if}
 			</g>
 		{/snippet}
 		{#snippet overlay()}

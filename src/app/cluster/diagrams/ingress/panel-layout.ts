@@ -2,6 +2,7 @@
 import { groupBy } from '../../../../core/view/group-by.ts';
 import { isBlocked } from '../../../../core/view/ingress/access.ts';
 import type { IngressRequest, IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
+import { firewallKeys } from '../../../../languages/narration/ingress-text.ts';
 import type { Box } from '../layout/boxes.ts';
 import { labelAt, linesIn, mono, sans, widthIn, type Label } from '../layout/labels.ts';
 import { rowOf, type Frame } from '../rows/frame.ts';
@@ -144,15 +145,14 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 		write(own.length > 0 ? own.map((one) => strong(texts.leadsTo(one), 'ink')) : [quiet(texts.unpublished)], 2);
 	}
 	if (view.pending.length > 0) write([strong(texts.pending(view.pending), 'ink')], pad / 2);
+	if (view.starting.length > 0) write([strong(texts.starting(view.starting), 'ink')], pad / 2);
 
 	const hidden = replicas.nodeRows.length - frame.rows.length;
 	if (hidden > 0) write([quiet(texts.moreMachines(hidden))]);
 	const gated = stages.flatMap(({ stops }) => stops.filter(({ gate }) => gate));
 	const { gate } = gated.find(({ isChosen }) => isChosen) ?? gated.find((stop) => stop.gate!.action !== 'pass') ?? {};
 	if (options.namesGates && gate && !(flight && isBlocked(flight.path[0]!))) write([quiet(texts.access.gate(gate))]);
-	else if (gate?.bypasses) write([strong(texts.access.bypasses(gate.bypasses), 'ink')]);
-
-	if (gated.some((stop) => stop.gate!.chain === 'DOCKER-USER')) write([quiet(texts.access.dockerUser)], pad / 2);
+	for (const key of firewallKeys(view, texts)) write([quiet(key)], pad / 2);
 
 	// Machines with the same rules share a paragraph, so that none is left out for lack of room.
 	const rules = Object.entries(options.namesRules ? view.access : {}).map(([machine, { cards }]) => ({

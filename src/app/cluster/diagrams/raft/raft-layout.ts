@@ -9,12 +9,13 @@ import type { Subject } from '../../../../core/view/subject.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { ageOf } from '../../../../languages/narration/age.ts';
 import { scriptOfMoment, scriptsOf, type Script } from '../../../../languages/narration/raft-script.ts';
+import { absenceNotes } from '../../../../languages/narration/raft-absences.ts';
+import { taskStyle } from '../glyphs/task-style.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
 import { NOTE_LINE } from '../layout/lines.ts';
 import type { Point } from '../motion.ts';
 import { framesFor, rowOf, withSplitsBefore, type Frame, type FrameOptions } from '../rows/frame.ts';
-import { hasLeft } from '../rows/row-head.ts';
 import { smallTasks, type SmallTasks } from '../rows/small-tasks.ts';
 import { beliefLabels, beliefsOf } from './beliefs.ts';
 import { exchangeLayout, type PlacedExchange, type Stretch } from './exchange-layout.ts';
@@ -135,7 +136,7 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 	const exchanges = shown.map((script) => placeExchange(script, frame));
 	const lost = exchanges.flatMap(({ ways }) => ways.filter(({ message }) => message.look === 'lost'));
 	const firstCross = min(lost, ({ points }) => points.at(-1)!.x) ?? Infinity;
-	const panel = quorumPanel(view, frame, notesOf(view, hasLog, options), options);
+	const panel = quorumPanel(view, frame, notesOf(view, hasLog, tasks, options), options);
 	return {
 		width: frame.width,
 		height: frame.height + panel.height - frame.panel.height,
@@ -213,23 +214,22 @@ function remarkLabel({ machine, wordings, tone }: Remark, frame: Frame, { x, wid
 	return row && text ? [labelAt(text, x, row.y + row.height / 2, sans(12), tone)] : [];
 }
 
-function notesOf(view: RaftViewModel, hasLog: boolean, { texts, isAsked }: RaftOptions): string[] {
+function notesOf(
+	view: RaftViewModel,
+	hasLog: boolean,
+	tasks: SmallTasks,
+	{ texts, isAsked = false, still }: RaftOptions
+): string[] {
 	const { raft: t } = texts;
-	const left = view.managers
-		.map(({ machine }) => machine)
-		.filter((machine) => {
-			const row = view.replicas.nodeRows.findLast(({ mark }) => mark.machine === machine);
-			return !isAsked && row !== undefined && hasLeft(row);
-		});
-	const isWhole = !view.partition && view.troubles.length === 0 && view.seenBy === '';
-	const apart = view.managers.filter(({ role, reachable }) => isWhole && role !== 'stopped' && !reachable);
+	const hasOldCopies = tasks.boxes.some(({ task }) => taskStyle(task) === 'old');
 	return [
-		...(left.length > 0 ? [t.stillCounts(left)] : []),
-		...(apart.length > 0 ? [t.reconnecting(apart.map(({ machine }) => machine))] : []),
+		...absenceNotes(view, texts, isAsked),
 		...view.troubles.map(t.link),
 		...(view.loss > 0 ? [t.loss(view.loss)] : []),
 		...(view.hasAutolock ? [t.autolock] : []),
-		...(hasLog ? logNotes(view, texts) : [])
+		...(hasLog ? logNotes(view, texts) : []),
+		...(hasOldCopies ? [t.oldCopies] : []),
+		...(view.term > 0 && !isAsked && !still ? [t.term] : [])
 	];
 }
 

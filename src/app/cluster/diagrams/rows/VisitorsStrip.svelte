@@ -9,6 +9,7 @@
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import { roving } from '../frame/roving.ts';
+	import { mono, sans, widthIn } from '../layout/labels.ts';
 
 	interface Props extends Pick<DrawingProps<unknown>, 'onfocus' | 'onmenu'> {
 		strip: VisitorsStrip;
@@ -27,6 +28,9 @@
 	const BRIEF_BELOW = 720;
 	/** From this width, there's room to say what grey bars are. */
 	const KEY_FROM = 860;
+	/** The width of the strip's margins, gaps and signs, and that of the key's sign with its gaps, in px. */
+	const GAPS = 80;
+	const KEY_SIGN = 26;
 	/** Extra click area on each side of a failure, in px, because a single bar is too narrow to hit. */
 	const REACH = 4;
 
@@ -37,7 +41,17 @@
 	let width = $derived(MAX_TICKS * step);
 	let x = $derived(scaleLinear([0, MAX_TICKS], [0, width]));
 	let failures = $derived(strip.stretches.filter(({ failure }) => failure !== undefined));
-	let [stressed, status] = $derived(space < BRIEF_BELOW ? t.briefStatus(strip) : t.status(strip));
+	let hasWhy = $derived(strip.lastFailure !== undefined && !strip.isVeiled && strip.counts.failed > 0);
+	/** The width that the full status would leave on its line. It mustn't wrap, because the strip has only one line. */
+	let spare = $derived.by(() => {
+		const [prefix, rest] = t.status(strip);
+		const name = isNamed ? widthIn('0', mono(13)) * (Math.max(nameLength, strip.site.length) + 1) : 0;
+		const words = widthIn(t.title + prefix, sans(13, 600)) + widthIn(rest + (hasWhy ? t.why : ''), sans(13));
+		return space - GAPS - name - width - words;
+	});
+	let isBrief = $derived(space < BRIEF_BELOW || spare < 0);
+	let [stressed, status] = $derived(isBrief ? t.briefStatus(strip) : t.status(strip));
+	let hasKey = $derived(space >= KEY_FROM && (isBrief || spare >= KEY_SIGN + widthIn(t.earlier, sans(12))));
 
 	/**
 	 * Returns the SVG path of the bars on one side of the axis. An interval with both served and failed requests is split
@@ -91,16 +105,16 @@
 	{/key}
 	<p class="status page-sized">
 		{#if stressed}<strong>{stressed}</strong>{/if}{status}
-		{#if strip.lastFailure && !strip.isVeiled && strip.counts.failed > 0}
+		{#if hasWhy}
 			<button
 				data-menu="visit"
-				data-seq={strip.lastFailure.seq}
+				data-seq={strip.lastFailure?.seq}
 				aria-haspopup="menu"
 				onclick={(event) => onmenu('', event.currentTarget)}>{t.why}</button
 			>
 		{/if}
 	</p>
-	{#if space >= KEY_FROM && strip.ticks.some(({ isBeforeStep }) => isBeforeStep)}
+	{#if hasKey && strip.ticks.some(({ isBeforeStep }) => isBeforeStep)}
 		<span class="grey-bars page-sized" aria-hidden="true">{t.earlier}</span>
 	{/if}
 </div>

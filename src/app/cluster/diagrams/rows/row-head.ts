@@ -1,4 +1,5 @@
 // The start of a machine's row: its icon, its name and the words below it.
+import { hasLeft } from '../../../../core/view/has-left.ts';
 import { max } from 'd3';
 import type { NodeRow } from '../../../../core/view/replicas/replicas.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
@@ -113,7 +114,3 @@ export function headLabels({ mark }: NodeRow, subtitles: readonly Subtitle[], he
 			: [])
 	];
 }
-
-/** A machine's mark no longer says that it has left once it's Down, but its link does. */
-export const hasLeft = ({ link, mark }: Pick<NodeRow, 'link' | 'mark'>): boolean =>
-	!mark.isFormer && (mark.away === 'left' || (link === 'none' && mark.state === 'down' && !mark.instead));
