@@ -6,12 +6,25 @@ import { atRandomMoments } from './moments.ts';
 import { NO_CLAIMS } from './no-claims.ts';
 import { watchPage } from './page.ts';
 import { PAST_CLAIMS } from './past-claims.ts';
+import { RAFT_CLAIMS } from './raft-claims.ts';
 import { statementsIn, type Statement } from './read.ts';
 import { Reality } from './reality.ts';
 import { REQUEST_CLAIMS } from './request-claims.ts';
+import { ROLLOUT_CLAIMS } from './rollout-claims.ts';
 import { TASK_CLAIMS } from './task-claims.ts';
+import { TRAFFIC_CLAIMS } from './traffic-claims.ts';
+import { VOLUME_CLAIMS } from './volume-claims.ts';
 
-const CLAIMS = [...MACHINE_CLAIMS, ...REQUEST_CLAIMS, ...PAST_CLAIMS, ...TASK_CLAIMS];
+const CLAIMS = [
+	RAFT_CLAIMS,
+	MACHINE_CLAIMS,
+	REQUEST_CLAIMS,
+	PAST_CLAIMS,
+	TASK_CLAIMS,
+	VOLUME_CLAIMS,
+	ROLLOUT_CLAIMS,
+	TRAFFIC_CLAIMS
+].flat();
 
 type Counts = Map<string, number>;
 const add = (counts: Counts, key: string): unknown => counts.set(key, (counts.get(key) ?? 0) + 1);
@@ -87,7 +100,7 @@ export class Audit {
 		return [
 			`${moments} moments, ${inCommands} of them during a command. ${sum(this.checked)} claims checked: ${ranked(this.checked).join(', ')}.`,
 			`By place: ${ranked(this.places).join(', ')}. ${undecided} were left undecided because the play ended, and ${neutral} texts claim nothing.`,
-			`${sum(this.unrecognised)} texts (${Math.round(100 * this.unrecognisedShare)}%) weren't recognised, most often:`,
+			`${sum(this.unrecognised)} texts (${(100 * this.unrecognisedShare).toFixed(1)}%) weren't recognised, most often:`,
 			...ranked(this.unrecognised).slice(0, Number(process.env['UNRECOGNISED'] ?? 10))
 		].join('\n');
 	}

@@ -20,3 +20,10 @@ export const namesIn = (list: string): string[] => list.split(/,? and |, /);
 
 export const isSameSet = (a: readonly string[], b: readonly string[]): boolean =>
 	a.every((one) => b.includes(one)) && b.every((one) => a.includes(one));
+
+/** Converts mm:ss or mm:ss.d to virtual ms. */
+export const timeOf = (clock: string): number =>
+	Math.round(1000 * clock.split(':').reduce((all, part) => 60 * all + Number(part), 0));
+
+/** Returns what a countdown shows. It rounds up. */
+export const secondsUntil = ({ now }: Reality, t: number): number => Math.ceil((t - now) / 1000);

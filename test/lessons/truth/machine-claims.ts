@@ -1,8 +1,7 @@
 // Claims about machines, nodes and Raft. "Ready" and "Down" are the managers' opinion, and the rest is about the machine.
 import { claim, isSameSet, namesIn, type Claim } from './claim.ts';
-import type { Reality } from './reality.ts';
+import { majorityOf, type Reality } from './reality.ts';
 
-const majorityOf = (managers: number): number => Math.floor(managers / 2) + 1;
 const spare = (real: Reality, reachable = real.reachable): number => reachable - majorityOf(real.voters.length);
 
 /** A manager that's back only counts once the others have heard from it, which may take this long, in virtual ms. */
@@ -54,6 +53,11 @@ function isSo(real: Reality, name: string, word: string): boolean | undefined {
 		case 'worker':
 			// Outside a swarm, this is the role that the lesson intends.
 			return nodes.length === 0 ? undefined : nodes.some(({ role }) => role === plain.toUpperCase());
+		case 'not noticed yet':
+			return nodes.some(({ status }) => status.state !== 'DOWN') && real.leaders.length > 0;
+		case 'has left':
+		case 'old entry':
+			return nodes.some(({ id }) => id !== real.world.machine(name).engine.swarm?.local().nodeId);
 		case 'not in a swarm':
 			return real.world.machine(name).engine.swarm?.local().localNodeState !== 'active';
 		case 'cut off':
@@ -116,15 +120,6 @@ export const MACHINE_CLAIMS: Claim[] = [
 		return real.leaders[0] === name && real.manager(name)!.raft.term === Number(term);
 	}),
 	claim('raft', /^(?:There's no leader|No leader)/, (real) => real.leaders.length === 0 || spare(real) < 0),
-	claim('log', /^Log: (\d+)\|(\d+)\|[^|]*\|(.*)$/, (real, [index, term, cells]) => {
-		const logs = real.machines.flatMap((name) => real.manager(name)?.raft.raft.log ?? []);
-		// A stopped manager's column shows its disk, and the rows don't say whose column is whose.
-		if (logs.length !== cells.split('|').length) return undefined;
-		const have = logs.filter((log) => log.term(Number(index)) === Number(term));
-		const committed = have.filter((log) => log.committed >= Number(index));
-		const count = (state: string): number => cells.split('|').filter((cell) => cell === state).length;
-		return committed.length === count('committed') && have.length - committed.length === count('not committed yet');
-	}),
 	claim('quorum', /^Quorum: needs (\d+) of (\d+)$/, ({ voters }, [needed, all]) => {
 		return voters.length === Number(all) && majorityOf(voters.length) === Number(needed);
 	}),
@@ -153,5 +148,49 @@ export const MACHINE_CLAIMS: Claim[] = [
 		'machine',
 		/^((?:manager|worker|leader|follower|candidate|no power|thinks it leads|not in a swarm)(?:, (?:leader|term \d+))?|Drain|Down)$/,
 		(real, [words], at) => isDescribed(real, at.machine, words)
+	),
+	claim('machine', /^(not noticed yet|has left|old entry|paused|stopped|\S+=\S+)$/, (real, [word], at) =>
+		at.task ? undefined : isDescribed(real, at.machine, word)
+	),
+	claim('machine', /^(Drain|Pause): takes no (?:new )?tasks$/, (real, [word], at) =>
+		isDescribed(real, at.machine, word)
+	),
+	claim('machine', /^(\w+) is paused, so no new tasks start there$/, (real, [name]) => isSo(real, name, 'pause')),
+	claim('machine', /^Node labels: (\w+)\|(.+)$/, (real, [name, labels]) => isDescribed(real, name, labels)),
+	// Where a label stands in a column of its own, nothing tells whose it is.
+	claim('machine', /^(\w+=\w+)$/, (real, [label]) => real.machines.some((name) => isSo(real, name, label))),
+	claim(
+		'machine',
+		/^(.+) (?:can't reach the leader|ha(?:s|ve) (left) the swarm), but the swarm hasn't/,
+		(real, [names, left]) =>
+			namesIn(names).every(
+				(name) =>
+					isSo(real, name, 'not noticed yet') &&
+					(left ? isSo(real, name, 'has left') : !real.world.net.canReach(name, real.leaders[0]!))
+			)
+	),
+	claim('split', /^Side \w \((.+)\) has no managers$/, (real, [names]) => {
+		return real.isSplit && namesIn(names).every((name) => !real.voters.includes(name));
+	}),
+	claim(
+		'split',
+		/^Its tasks keep running, but (?:it can't change the swarm|nobody can manage them)$/,
+		(real, _, at) => {
+			const before = at.page[at.page.indexOf(at.text) - 1]!;
+			const side = namesIn(/\((.+)\)/.exec(before)![1]!);
+			return (
+				side.filter((name) => real.voters.includes(name) && real.condition(name) === 'up').length <
+				majorityOf(real.voters.length)
+			);
+		}
+	),
+	claim(
+		'split',
+		/^Side \w: (\d+) managers?, (too few for changes|enough for changes|but no leader yet)$/,
+		(real, [n, is]) => {
+			const up = real.voters.filter((name) => real.condition(name) === 'up' && real.manager(name));
+			const sizes = [0, ...up.map((a) => up.filter((b) => a === b || !real.world.net.isCut(a, b)).length)];
+			return real.isSplit && sizes.includes(+n) && +n < majorityOf(real.voters.length) === is.startsWith('too few');
+		}
 	)
 ];

@@ -11,8 +11,40 @@ function isAge(real: Reality, age: string, { t }: { t: number }): boolean {
 	return age === '' || (real.now - t >= least && real.now - t < least + step + 1000);
 }
 
+/** All that one command has done has a single date, which is the command's start. */
+function isDated(real: Reality, age: string, event: { t: number; seq: number }): boolean {
+	const isRunning = (command: { id: number; where: string; seq: number }): boolean =>
+		command.seq < event.seq &&
+		!real
+			.events('command.end')
+			.some(({ id, where, seq }) => id === command.id && where === command.where && seq < event.seq);
+	return isAge(real, age, event) || real.events('command').some((one) => isAge(real, age, one) && isRunning(one));
+}
+
+/** Makes a claim that something has happened. `find` returns the events that the words describe. */
+const happened = (
+	words: string,
+	find: (real: Reality, parts: string[]) => readonly { t: number; seq: number }[]
+): Claim =>
+	claim('action', new RegExp(`${AGE}${words}$`), (real, [age, ...parts]) =>
+		find(real, parts).some((event) => isDated(real, age, event))
+	);
+
+const faults = (real: Reality, text: string) =>
+	real.events('fault').filter((one) => one.text.replace('leader', one.leader ?? '') === text);
+
+const NODE_CHANGES: Record<string, string> = {
+	'promoted to manager': 'desired role manager',
+	'demoted to worker': 'desired role worker',
+	drained: 'availability drain',
+	'paused for new tasks': 'availability pause',
+	'made available for tasks again': 'availability active'
+};
+
 const hasChanged = (real: Reality, age: string, name: string, what: string): boolean =>
-	real.events('service.change').some((one) => one.service.name === name && one.what === what && isAge(real, age, one));
+	real
+		.events('service.change')
+		.some((one) => one.service.name === name && one.what === what && isDated(real, age, one));
 
 const FAULTS: Record<string, string> = {
 	'split the network': 'partition',
@@ -61,5 +93,53 @@ export const PAST_CLAIMS: Claim[] = [
 	claim('action', new RegExp(`${AGE}Your command on (\\w+) is still waiting$`), (real, [, machine]) => {
 		const { id } = real.events('command').findLast(({ where }) => where === machine) ?? {};
 		return !real.events('command.end').some((end) => end.where === machine && end.id === id);
-	})
+	}),
+	happened("You killed (\\S+)'s container", (real, [task]) => faults(real, `kill task ${task}`)),
+	happened('You (pause|resume)d (\\w+)', (real, [verb, machine]) => faults(real, `${verb} ${machine}`)),
+	happened(
+		'The (\\S+) (network|secret|config|volume) was (created|removed)(?: on (\\w+))?',
+		(real, [name, kind, what, machine]) =>
+			real
+				.events('object.change')
+				.filter(
+					(one) => one.name === name && one.kind === kind && one.what === what && [one.where, ''].includes(machine!)
+				)
+	),
+	happened(`(\\w+) was (${Object.keys(NODE_CHANGES).join('|')})`, (real, [machine, what]) =>
+		real.events('node.spec').filter((one) => one.node.hostname === machine && one.what.includes(NODE_CHANGES[what!]!))
+	),
+	happened('(\\w+) (joined the|left the|created a new) swarm', (real, [machine, what]) =>
+		real
+			.events('engine.swarm')
+			.filter(({ where, state }) => where === machine && state === (what === 'left the' ? 'inactive' : 'active'))
+	),
+	happened('(\\S+) was updated to (\\S+)', (real, [name, image]) =>
+		real
+			.events('service.change')
+			.filter(({ service, what }) => service.name === name && what === 'updated' && service.image.includes(image!))
+	),
+	happened('(\\S+) was rolled back (?:to its previous settings|after one of its new tasks failed)', (real, [name]) =>
+		real.events('service.change').filter(({ service, what }) => service.name === name && what === 'rolled back')
+	),
+	happened('The image (\\S+) was created on (\\w+)', (real, [image, machine]) =>
+		real
+			.events('image.list')
+			.filter(
+				({ where, images }) => where === machine && images.some((one) => `${one.repository}:${one.tag}` === image)
+			)
+	),
+	happened('(\\w+) (pushed|pulled) the image (\\S+)', (real, [machine, how, name]) =>
+		real
+			.events('image.transfer')
+			.filter(
+				(one) => one.where === machine && one.how === how && `${one.image.repository}:${one.image.tag}`.endsWith(name!)
+			)
+	),
+	happened('The firewall on (\\w+) was changed', (real, [machine]) =>
+		real.events('net.firewall').filter(({ where }) => where === machine)
+	),
+	happened('Visitors (started|stopped) coming to (?:port )?(\\S+)', (real, [what, site]) =>
+		real.events('visitors').filter((one) => one.site === site && one.everyMs > 0 === (what === 'started'))
+	),
+	claim('split', /^The network is working normally again$/, (real) => !real.isSplit)
 ];

@@ -8,8 +8,16 @@ export interface Statement {
 	service: string;
 	machine: string;
 	site: string;
+	/** The headings of the table in which the text is a row. */
+	head: string[];
+	/** The name of the mark in which the text stands, as a screen reader says it, or ''. */
+	label: string;
+	/** All texts of the same diagram, which tell what it's about. */
+	page: readonly string[];
 	/** True if the text's mark says "at the last report". */
 	isReported: boolean;
+	/** True in a speech bubble of Raft. */
+	isBubble: boolean;
 	/** True in the line below the picture, which speaks about one event. */
 	isLine: boolean;
 }
@@ -18,14 +26,20 @@ const wordsOf = (text: string | null): string => (text ?? '').replace(/\s+/g, ' 
 const sentencesOf = (text: string): string[] =>
 	text.split(/(?<=\.) (?!This counts)/).map((one) => one.replace(/\.$/, ''));
 
-function statementAt(element: Element, text: string): Statement {
+function statementAt(element: Element, text: string, page: readonly string[]): Statement {
 	const around = (name: string): string => element.closest(`[${name}]`)?.getAttribute(name) ?? '';
 	return {
 		text,
+		page,
+		head: [...(element.closest('table')?.querySelectorAll('thead th') ?? [])].map((th) => wordsOf(th.textContent)),
+		label: wordsOf(around('aria-label')),
 		task: /^task (\S+)/.exec(around('data-mark'))?.[1] ?? around('data-row'),
 		service: around('data-service'),
-		machine: around('data-machine'),
-		site: around('data-site'),
+		machine:
+			around('data-machine') || around('data-on') || around('data-timer') || around('data-bubble').split(' ')[0]!,
+		// In the text version, a site's status follows the sentence that names it.
+		site: around('data-site') || (/^Visitors to (?:port )?(\S+)$/.exec(page.at(-1) ?? '')?.[1] ?? ''),
+		isBubble: around('data-bubble') !== '',
 		isLine: element.hasAttribute('data-line'),
 		isReported: /last report/.test(element.closest('[data-mark]')?.textContent ?? '')
 	};
@@ -43,8 +57,13 @@ function continues(line: Element | null): boolean {
 export function statementsIn(html: string): Statement[] {
 	const { document } = parseHTML(`<html><body>${html}</body></html>`);
 	const found: Statement[] = [];
-	const add = (element: Element, texts: string[]): number =>
-		found.push(...texts.filter(Boolean).map((text) => statementAt(element, text)));
+	const page: string[] = [];
+	const add = (element: Element, texts: string[]): void => {
+		for (const text of texts.filter(Boolean)) {
+			found.push(statementAt(element, text, page));
+			page.push(text);
+		}
+	};
 	for (const element of document.querySelectorAll('desc, p, text, option, tbody tr, [aria-label]')) {
 		const text = wordsOf(element.getAttribute('aria-label') ?? element.textContent);
 		if (element.localName === 'tr') {

@@ -37,20 +37,25 @@ export function spyOnSwarmNodes(): MockInstance {
 	return spy;
 }
 
+export const majorityOf = (managers: number): number => Math.floor(managers / 2) + 1;
+
 export class Reality {
 	/** Each machine's latest manager, which may have stopped since. */
 	private readonly lastManagers = new Map<string, Manager>();
-	private readonly traffic: TracedEvent[];
+	/** The events by type, including the routine ones that the trace doesn't keep. */
+	private readonly byType = new Map<string, TracedEvent[]>();
+	/** When we began to listen. Routine events before that are unknown. */
+	readonly since: number;
 	/** The tasks that were there before we began to listen. The trace hasn't kept their routine requests. */
 	readonly earlierTasks: string[];
 
 	constructor(readonly world: World) {
-		const isTraffic = ({ type }: TracedEvent): boolean => type === 'visit' || type === 'journey';
-		this.traffic = world.sim.trace.retained.filter(isTraffic);
+		this.since = world.sim.now;
+		for (const event of world.sim.trace.retained) this.events(event.type).push(event);
 		this.earlierTasks = (this.store?.all('task') ?? []).map((task) => `${task.serviceAnnotations.name}.${task.slot}`);
 		world.sim.trace.listen((event) => {
-			if (isTraffic(event)) this.traffic.push(event);
-			else if (event.type === 'raft.role' || event.type === 'command') this.noteManagers();
+			if (event.type !== 'net.recv' && (event.type !== 'net.send' || !event.noise)) this.events(event.type).push(event);
+			if (event.type === 'raft.role' || event.type === 'command') this.noteManagers();
 		});
 	}
 
@@ -66,13 +71,19 @@ export class Reality {
 		return this.world.sim.now;
 	}
 
+	/** The beginning of the lesson's current step. */
+	get step(): { t: number; seq: number } {
+		const steps = this.events('lesson.step');
+		return steps.findLast(({ number }, i) => number !== steps[i - 1]?.number) ?? { t: 0, seq: 0 };
+	}
+
 	get machines(): string[] {
 		return this.world.machines.map(({ hostname }) => hostname);
 	}
 
 	events<Type extends TracedEvent['type']>(type: Type): EventOf<Type>[] {
-		const all = type === 'visit' || type === 'journey' ? this.traffic : this.world.sim.trace.retained;
-		return all.filter((event): event is EventOf<Type> => event.type === type);
+		if (!this.byType.has(type)) this.byType.set(type, []);
+		return this.byType.get(type) as EventOf<Type>[];
 	}
 
 	condition(machine: string): 'no power' | 'paused' | 'stopped' | 'up' {
@@ -84,6 +95,14 @@ export class Reality {
 	manager(machine: string): Manager | undefined {
 		const { isOn, engine, host } = this.world.machine(machine);
 		return isOn && engine.swarm ? swarmNodes.get(host)?.membership?.runner?.manager : undefined;
+	}
+
+	/** A machine's running manager, or its stopped one unless it has left the swarm, which deletes the log. */
+	lastManager(machine: string): Manager | undefined {
+		const last = this.events('engine.swarm').findLast(
+			({ where, manager, state, nodeId }) => where === machine && (manager || (state === 'inactive' && nodeId === ''))
+		);
+		return this.manager(machine) ?? (last?.manager ? this.lastManagers.get(machine) : undefined);
 	}
 
 	/** The machines whose Raft node is a leader, the latest term first. */
@@ -118,6 +137,12 @@ export class Reality {
 		return Math.max(0, ...up.map((a) => up.filter((b) => a === b || this.world.net.canReach(a, b)).length));
 	}
 
+	reachesMajority(leader: string): boolean {
+		const up = this.voters.filter((name) => this.condition(name) === 'up' && this.manager(name));
+		const reached = up.filter((name) => name === leader || this.world.net.canReach(leader, name));
+		return reached.length >= majorityOf(this.voters.length);
+	}
+
 	/** The number of managers that are in the leader's term, or of all managers if there's no leader. */
 	get inLeadersTerm(): number {
 		const [leader] = this.leaders;
@@ -147,9 +172,16 @@ export class Reality {
 		return this.store?.get('node', nodeId ?? '')?.description?.hostname ?? '';
 	}
 
+	/** The containers that have a process, even if it's paused. */
+	liveContainers(machine: string): ContainerRecord[] {
+		if (this.condition(machine) === 'no power') return [];
+		const all = [...this.insides(machine).engineDisk.containers.values()];
+		return all.filter(({ status }) => status === 'running' || status === 'paused');
+	}
+
 	containers(machine: string): ContainerRecord[] {
-		if (['no power', 'paused'].includes(this.condition(machine))) return [];
-		return [...this.insides(machine).engineDisk.containers.values()].filter(({ status }) => status === 'running');
+		if (this.condition(machine) === 'paused') return [];
+		return this.liveContainers(machine).filter(({ status }) => status === 'running');
 	}
 
 	/** Returns the machine on which a task's container is running. */

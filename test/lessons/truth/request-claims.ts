@@ -1,6 +1,7 @@
 // Claims about ports, requests and visitors, and the reasons that stay beside the rows after a prediction.
+import { taskOf } from '../../../src/core/engine/containers/record.ts';
 import type { Hop } from '../../../src/core/trace-events.ts';
-import { claim, type Claim, type Verdict } from './claim.ts';
+import { claim, timeOf, type Claim, type Verdict } from './claim.ts';
 import type { Reality } from './reality.ts';
 
 /** A request may take this long before it counts as hanging, in virtual ms. */
@@ -56,16 +57,17 @@ const hasAnswered = (real: Reality, task: string, machine: string): Verdict =>
 	real.events('ingress.reply').some((one) => one.task === task && [one.node, ''].includes(machine)) ||
 	hasHop(real, task, ({ to, isAnswered }) => !!isAnswered && [to!.machine, ''].includes(machine));
 
-const publishes = (real: Reality, service: string, port: string, target: string): boolean =>
-	real.service(service)?.endpoint?.ports?.some((one) => one.publishedPort === +port && one.targetPort === +target) ??
-	false;
+/** An empty `target` or `mode` stands for any. */
+const publishes = (real: Reality, service: string, port: string, target: string, mode = ''): boolean =>
+	(real.service(service)?.endpoint?.ports ?? []).some(
+		({ publishedPort, targetPort, publishMode }) =>
+			publishedPort === +port &&
+			(target === '' || targetPort === +target) &&
+			(mode === '' || (publishMode === 'HOST') === (mode === 'host mode'))
+	);
 
 const isOpen = (real: Reality, machine: string, port: string, state: string): boolean =>
 	real.isListening(machine, port) === /^(published|open, on this)/.test(state);
-
-/** Converts mm:ss or mm:ss.d to virtual ms. */
-const timeOf = (clock: string): number =>
-	Math.round(1000 * clock.split(':').reduce((all, part) => 60 * all + Number(part), 0));
 
 export const REQUEST_CLAIMS: Claim[] = [
 	claim('visitors', /^Visitors to (\S+): ([\d:]+)–([\d:]+)\|\d+\|(\d+)\|/, (real, [site, from, to, failed]) => {
@@ -111,10 +113,11 @@ export const REQUEST_CLAIMS: Claim[] = [
 	claim('port', /^(\w+):(\d+), (published|closed|open.*)/, (real, [machine, port, state]) =>
 		isOpen(real, machine, port, state)
 	),
-	claim('port', /^(?:\w+:(\d+), not published|No service publishes port (\d+))$/, ({ store }, [a, b]) => {
-		return !store
-			?.all('service')
-			.some(({ spec }) => spec.endpoint?.ports?.some((one) => one.publishedPort === +(a || b)));
+	claim('port', /^(?:(\w+):(\d+), not published|No service publishes port (\d+))$/, (real, [machine, a, b]) => {
+		const ports = real.store?.all('service').flatMap(({ spec }) => spec.endpoint?.ports ?? []) ?? [];
+		const plain = machine ? real.liveContainers(machine).filter((one) => taskOf(one) === '') : [];
+		const isBound = plain.flatMap(({ bindings }) => Object.values(bindings).flat()).some((one) => one?.HostPort === a);
+		return !ports.some((one) => one.publishedPort === +(a || b)) && !isBound;
 	}),
 	claim('port', /^Published ports: (\w+)\|(\d+) (published|closed|open[^|]*)\|/, (real, [machine, port, state]) =>
 		isOpen(real, machine, port, state)
@@ -147,5 +150,32 @@ export const REQUEST_CLAIMS: Claim[] = [
 		(real, [machine, name]) =>
 			real.events('ingress.balance').some(({ where, task }) => where === machine && task === name) ||
 			hasHop(real, name, ({ from }) => from.machine === machine)
-	)
+	),
+	claim('port', /^→ (\S+):(\d+), (routing mesh|host mode)$/, (real, [service, target, mode], { page }) => {
+		const port = page.map((text) => /^Port (\d+)$/.exec(text)?.[1]).find(Boolean);
+		return port ? publishes(real, service, port, target, mode) : undefined;
+	}),
+	claim('port', /^(\S+) publishes port (\d+) in (?:the )?(routing mesh|host mode)$/, (real, [service, port, mode]) =>
+		publishes(real, service, port, '', mode)
+	),
+	claim('port', /^(\S+) · port (\d+)$/, (real, [service, port]) => {
+		const isTarget = real.service(service)?.endpoint?.ports?.some(({ targetPort }) => targetPort === +port);
+		return (
+			isTarget ||
+			real.events('journey').some(({ hops }) => hops.some((hop) => hop.service === service && hop.port === +port))
+		);
+	}),
+	// The words stand in a column of tasks, once for each machine that has none of its service.
+	claim('port', /^no task$/, (real, _, { page }) => {
+		const services = new Set(
+			page.map((text) => text.replace(/ · port \d+$|\.\d+, .*/, '')).filter((name) => real.service(name))
+		);
+		const rows = real.machines.flatMap((name) => (real.nodes(name).length > 0 ? real.nodes(name) : [undefined]));
+		const emptyRows = [...services].flatMap((name) =>
+			rows.filter(
+				(node) => node?.status.state === 'DOWN' || !real.replicas(name).some(({ nodeId }) => nodeId === node?.id)
+			)
+		);
+		return services.size > 0 ? page.filter((text) => text === 'no task').length <= emptyRows.length : undefined;
+	})
 ];

@@ -1,5 +1,6 @@
 // Claims about services and tasks. A task counts as running once it has reported so, and until its container ends.
 import { isDeepStrictEqual } from 'node:util';
+import { taskOf } from '../../../src/core/engine/containers/record.ts';
 import type { Task } from '../../../src/core/swarm/objects.ts';
 import { claim, isSameSet, namesIn, type Claim, type Verdict } from './claim.ts';
 import type { Reality } from './reality.ts';
@@ -15,6 +16,17 @@ function isCount(real: Reality, service: string, running: string | number, wante
 const listedOf = (real: Reality, service: string): number =>
 	real.tasks(service).filter(({ status, desiredState }) => status.state === 'RUNNING' && desiredState === 'RUNNING')
 		.length;
+
+/** The tasks that were running at their last report, wanted or not, without those on nodes that are Down. */
+const reportedOf = (real: Reality, service: string): Task[] =>
+	real
+		.tasks(service)
+		.filter(
+			({ status, nodeId }) => status.state === 'RUNNING' && real.store!.get('node', nodeId!)?.status.state !== 'DOWN'
+		);
+
+const hasStaleReport = (real: Reality, service: string): boolean =>
+	reportedOf(real, service).some(({ id }) => !real.runsOn(id));
 
 const isPlaced = (real: Reality, service: string, where: string): boolean =>
 	where.endsWith(' nodes') ||
@@ -58,6 +70,30 @@ function isPainted(real: Reality, id: string, colour: string): Verdict {
 	const isReplaced = task.desiredState === 'SHUTDOWN' && task.specVersion?.index !== service.specVersion?.index;
 	if (isReplaced && isSame({})) return undefined;
 	return isSame({}) === (colour === 'blue');
+}
+
+/** Checks "old settings" and the like. During a rollback, it's the old version that the service wants. */
+function isVersion(real: Reality, id: string, age: string, what: string): Verdict {
+	const task = real.store?.get('task', id);
+	const service = real.store?.get('service', task?.serviceId ?? '');
+	if (!task || !service) return undefined;
+	const isWanted = isPainted(real, id, 'blue');
+	if (isWanted === undefined) return undefined;
+	const isRollback = service.updateStatus?.state?.startsWith('ROLLBACK') ?? false;
+	const [own, wanted] = [task.spec, service.spec.task].map(({ container }) => container!.image);
+	// An image can also be old because its tag has moved on, and only the engine knows that.
+	if (what === 'image' && own === wanted && (age === 'old') !== isRollback) return undefined;
+	const isSameName = own!.split('@')[0] === wanted!.split('@')[0];
+	return (isSameName || what === 'image') && isWanted === ((age === 'old') === isRollback);
+}
+
+/** Checks the number of running tasks that have the wanted version. Those with other constraints may count or not. */
+function isUpdatedCount(real: Reality, service: string, count: number): boolean {
+	const verdicts = real
+		.tasks(service)
+		.filter(({ status, desiredState }) => status.state === 'RUNNING' && desiredState === 'RUNNING')
+		.map(({ id }) => isPainted(real, id, 'blue'));
+	return count >= verdicts.filter(Boolean).length && count <= verdicts.filter((one) => one !== false).length;
 }
 
 const UPDATE_STATES: Record<string, string> = {
@@ -108,7 +144,10 @@ export const TASK_CLAIMS: Claim[] = [
 	claim('count', /^(\S+): (?:Lost .*, )?(\d+) tasks? (?:is|are) running/, (real, [name, n]) => {
 		const all = real.machines.flatMap((machine) => real.containers(machine));
 		const id = real.service(name)?.id;
-		return all.filter(({ config }) => config.Labels?.['com.docker.swarm.service.id'] === id).length === Number(n);
+		const own = all.filter(({ config }) => config.Labels?.['com.docker.swarm.service.id'] === id);
+		// A container that waits for its first health check is still starting in `docker service ps`.
+		const starting = own.filter((one) => real.store?.get('task', taskOf(one))?.status.state === 'STARTING');
+		return Number(n) <= own.length && Number(n) >= own.length - starting.length;
 	}),
 	claim('task', /^(\S+\.\w+) is running on (\w+)$/, (real, [name, machine]) =>
 		real.tasks(name).some(({ id }) => real.runsOn(id) === machine)
@@ -183,5 +222,55 @@ export const TASK_CLAIMS: Claim[] = [
 			return task && real.machineOf(task) === machine;
 		}
 	),
-	claim('colour', /^\(a bar in (.+)\)$/, (real, [colour], at) => isPainted(real, at.task, colour))
+	claim('colour', /^\(a bar in (.+)\)$/, (real, [colour], at) => isPainted(real, at.task, colour)),
+	claim('version', /^(old|new) (settings|image)$/, (real, [age, what], { task }) => isVersion(real, task, age, what)),
+	claim('update', /^(?:updating to .+|rolling back)$/, (real, _, { service, text }) =>
+		service ? updateOf(real, service) === (text === 'rolling back' ? 'ROLLBACK_STARTED' : 'UPDATING') : undefined
+	),
+	claim('update', /^So far, (none|\d+) of the (\d+) (\S+) tasks ha(?:s|ve) been/, (real, [n, of, name]) => {
+		return isUpdatedCount(real, name, Number(n) || 0) && (wantedOf(real, name) ?? +of) === +of;
+	}),
+	claim('update', /^The only (\S+) task has(n't)? been (?:updated|rolled back)/, (real, [name, not]) => {
+		return isUpdatedCount(real, name, not ? 0 : 1);
+	}),
+	claim(
+		'update',
+		/^The update of (\S+)(?: to \S+)? (?:is|was) paused$/,
+		(real, [name]) => updateOf(real, name) === 'PAUSED'
+	),
+	claim('count', /^The managers still list (\d+) of (\d+) as running$/, (real, [n, of]) =>
+		real.store!.all('service').some(({ spec }) => {
+			const { name } = spec.annotations;
+			return (
+				reportedOf(real, name).length === +n && (wantedOf(real, name) ?? +of) === +of && hasStaleReport(real, name)
+			);
+		})
+	),
+	claim('count', /^at the last report$/, (real, _, { service }) =>
+		service ? hasStaleReport(real, service) || real.leaders.every((name) => !real.reachesMajority(name)) : undefined
+	),
+	claim('count', /^(\S+) isn't running on any node$/, (real, [name]) => real.replicas(name).length === 0),
+	claim('count', /^(\S+): (\d+) tasks? (?:is|are) ready$/, (real, [name, n]) => {
+		return Number(n) <= real.tasks(name).filter(({ id }) => real.runsOn(id)).length;
+	}),
+	claim('task', /^\S+, (\w+), Unknown$/, (real, [machine], at) => {
+		const task = real.store?.get('task', at.task);
+		return task && real.machineOf(task) === machine && real.runsOn(task.id) === undefined;
+	}),
+	claim('task', /^(\w+) is preparing to run (\S+)$/, (real, [machine, name]) =>
+		real.tasks(name).some((task) => real.machineOf(task) === machine && task.status.state === 'PREPARING')
+	),
+	claim('rule', /^Rules for (\S+): only where (\S+)=([^\s,]+)/, (real, [service, key, value]) =>
+		hasConstraint(real, service, `node.labels.${key}==${value}`)
+	),
+	claim('rule', /^Not in a stack$/, ({ store }) =>
+		store!.all('service').some(({ spec }) => !spec.annotations.labels?.['com.docker.stack.namespace'])
+	),
+	claim('task', /^new copy$/, (real, _, at) => {
+		const task = real.store?.get('task', at.task);
+		return (
+			task && real.tasks(at.service).some(({ id, slot }) => slot === task.slot && id !== task.id && real.runsOn(id))
+		);
+	}),
+	claim('task', /^No such image$/, (real, _, at) => real.store?.get('task', at.task)?.status.err?.includes(at.text))
 ];
