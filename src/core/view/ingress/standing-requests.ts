@@ -89,6 +89,10 @@ export function burstOf(recent: readonly JourneyView[], view: ClusterView): Burs
 	const [last] = recent;
 	if (!last || standingOf(last, view, view.now, { holds: !precedesRules(last, view) }) === 'over') return undefined;
 	const command = view.commands.findLast(({ machine, seq }) => machine === last.from.machine && seq < last.seq);
+	// Docker's own requests, such as a node's pull from a registry, aren't those of a command.
+	const isClient =
+		command && !command.hasWritten && (command.code === undefined || last.t - last.ms <= command.endedAt);
+	if (!isClient && requestOf(last, view)?.isFollowed === false) return undefined;
 	const belongs = (one: JourneyView): boolean =>
 		one.by === last.by &&
 		one.from.name === last.from.name &&
