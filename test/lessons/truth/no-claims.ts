@@ -7,6 +7,7 @@ export const NO_CLAIMS = [
 	/^(waiting|pulling|not listening yet|listening|running|stopping|gets requests|version that gets replaced|check .*)$/,
 	/^(Create a service|Run docker swarm init|The routing mesh only works|A load balancer skips|Bars above the line)/,
 	/^(Visitors \d\S*|latest( #\d+)?|v\d+|The swarm only replaces its tasks once it has marked the node Down)$/,
+	/^Each election starts a new term$/,
 	/^([✓✕]|now|routing mesh|:?[\d.]+( s| min)?)$/,
 	/^(Other tasks|Others|Grey: earlier requests|Tasks count all their answers so far|DOCKER-USER has the firewall's rules .*)$/
 ];

@@ -66,8 +66,11 @@ const publishes = (real: Reality, service: string, port: string, target: string,
 			(mode === '' || (publishMode === 'HOST') === (mode === 'host mode'))
 	);
 
-const isOpen = (real: Reality, machine: string, port: string, state: string): boolean =>
-	real.isListening(machine, port) === /^(published|open, on this)/.test(state);
+/** A node that hasn't described itself yet is named by its ID, which doesn't lead to a machine. */
+const isOpen = (real: Reality, machine: string, port: string, state: string): Verdict =>
+	real.machines.includes(machine)
+		? real.isListening(machine, port) === /^(published|open, on this)/.test(state)
+		: undefined;
 
 export const REQUEST_CLAIMS: Claim[] = [
 	claim('visitors', /^Visitors to (\S+): ([\d:]+)–([\d:]+)\|\d+\|(\d+)\|/, (real, [site, from, to, failed]) => {

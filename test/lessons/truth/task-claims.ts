@@ -219,7 +219,9 @@ export const TASK_CLAIMS: Claim[] = [
 		/^(?:Tasks over time: \S+\|(?:[^|]* )?|\S+ (?:\S+ )*?)on (\w+)(?:\||: )\d+:\d/,
 		(real, [machine], at) => {
 			const task = real.store?.get('task', at.task);
-			return task && real.machineOf(task) === machine;
+			// The chart remembers a node that has been removed from the store.
+			const known = real.events('node.state').filter(({ node }) => node.id === task?.nodeId);
+			return task && known.some(({ node }) => node.hostname === machine);
 		}
 	),
 	claim('colour', /^\(a bar in (.+)\)$/, (real, [colour], at) => isPainted(real, at.task, colour)),

@@ -135,7 +135,10 @@ function hasFailedBecause(real: Reality, site: string, words: string): Verdict {
 	const [why, pattern] = Object.entries(REASONS).find(([, one]) => one.test(words)) ?? [];
 	if (!pattern) return undefined;
 	const details = pattern.exec(words)!.slice(1).filter(Boolean);
-	const visits = real.events('visit').filter((one) => site === '' || one.site === site);
+	// Without a load balancer, the words name the machine that the visitor has tried, and then the site.
+	const visits = real
+		.events('visit')
+		.filter((one) => site === '' || one.site === site || site.endsWith(`:${one.site}`));
 	return visits
 		.flatMap(({ failure, reason }) => [failure, reason?.value])
 		.some((one) => one?.why === why && details.every((detail) => JSON.stringify(one).includes(detail)));
