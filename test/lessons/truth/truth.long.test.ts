@@ -43,13 +43,6 @@ const KINDS = [
 ];
 /** The largest share of texts that may be neither checked nor known to claim nothing. */
 const MAX_UNRECOGNISED = 0.025;
-/**
- * False claims that haven't been corrected yet. They're printed, but don't fail the test. Rollout's chart stands still
- * when a pending task gets a node, and calls it pending until its container starts.
- */
-const KNOWN_FALSE =
-	/^task: “(tasting_db: Waiting for a suitable node|db\.1 can't be scheduled: .*|Pending: no suitable node)” in rollout .*, step worker,/;
-
 const { core } = parse(readFileSync('lessons/course.yaml', 'utf8')) as { core: string[] };
 const lessonOf = (id: string): Lesson =>
 	courseLesson(guidedLessons().files.find((file) => file.id === id && file.language === 'en')!);
@@ -120,10 +113,7 @@ test.each(core.filter((id) => isChosen(id, SAMPLE)))('%s: what the page says is 
 			play.untilDone();
 		}
 	} else testCurious(lesson, PLAYS, { begin });
-	const found = audit.falseClaims();
-	const known = found.filter((report) => KNOWN_FALSE.test(report));
-	if (known.length > 0) console.log(`${known.length} known false claims:\n${[...new Set(known)].join('\n')}`);
-	expect(found.filter((report) => !known.includes(report))).toEqual([]);
+	expect(audit.falseClaims()).toEqual([]);
 });
 
 afterAll(() => {

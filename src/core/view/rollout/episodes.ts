@@ -92,6 +92,7 @@ export function episodesOf(rollouts: Rollouts, known: ServiceHistory, service: S
 			}
 			for (const { from, to, kind } of waitsOf(rollouts, history, now))
 				add(from, to, kind === 'unnoticed' ? WEIGHT.trouble : WEIGHT.routine);
+			if (history.pending && history.pending.to <= now) add(history.pending.to, history.pending.to);
 			for (const { to } of history.routed) if (to <= now) add(to, to);
 		}
 	}
