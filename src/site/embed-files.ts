@@ -13,7 +13,9 @@ import { escapeText } from '../core/formats/html.ts';
 import { badge, previewImage } from './previews/image.ts';
 import { pictureStyles, type LessonPictures, type Pictures } from './previews/picture.ts';
 
-interface Preview extends Pick<PreviewData, 'answers'> {
+interface Preview {
+	/** The ID of a step whose question the pictures answer. */
+	answers?: string | undefined;
 	texts: Record<Language, PreviewTexts>;
 	nodes: PreviewNode[];
 	pictures?: LessonPictures | undefined;
@@ -108,7 +110,7 @@ function previewScript({ texts, nodes, pictures, answers }: Preview): string {
 	const preview: PreviewData = {
 		texts: byLanguage((language) => cardOf(texts[language], pictures?.[language])),
 		nodes,
-		answers,
+		asking: answers ? `[step="${answers}"],[steps="${answers}"],[steps^="${answers}.."]` : ':not(*)',
 		styles: PREVIEW_STYLES + pictureStyles(all, 'both')
 	};
 	return `document.currentScript.preview=${JSON.stringify(preview)};\n`;

@@ -40,7 +40,7 @@ it("previews each lesson's machines in their initial state", () => {
 		}));
 		const { nodes, texts } = previewIn(site, lesson.id);
 		expect(nodes, lesson.id).toEqual(real);
-		if (lesson.id === 'swarm-managers') expect(previewIn(site, lesson.id).answers).toBe('spare');
+		if (lesson.id === 'swarm-managers') expect(previewIn(site, lesson.id).asking).toContain('[step="spare"]');
 		expect(texts.en.title).toBe(lesson.title);
 		expect(Number(/\d+/.exec(texts.en.loads)![0])).toBeGreaterThan(600);
 	}

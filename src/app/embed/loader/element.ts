@@ -298,10 +298,9 @@ class SwarmLab extends HTMLElement {
 		const nodes = lesson || data.nodes[0] ? data.nodes : sandbox(this.#attribute('cluster') ?? '');
 		// Labs that share a cluster can't be watched.
 		const isWatched = this.matches('[watch]:not([sync])');
-		const [first] = (this.#attribute('steps') ?? this.#attribute('step') ?? '').split('..');
-		const card = first!.trim() === data.answers ? { ...t, picture: undefined } : t;
+		if (this.matches(data.asking)) delete t.picture;
 		this.#box.replaceChildren(
-			...(block ? [block.draw(this, t)] : drawPreview(card, nodes, page, isWatched).map(elementOf))
+			...(block ? [block.draw(this, t)] : drawPreview(t, nodes, page, isWatched).map(elementOf))
 		);
 		const button = this.#box.querySelector('button')!;
 		button.onclick = () => {

@@ -31,7 +31,7 @@ export interface PreviewTexts {
 export interface Card extends PreviewTexts {
 	header: Tree;
 	/** The lesson's main diagram, in a wide and a narrow layout. It's shown instead of the machines. */
-	picture?: Tree | undefined;
+	picture?: Tree;
 	/** The heading, the text and the button that starts the lab. */
 	offer: Tree[];
 	watchOffer?: Tree[];
@@ -42,8 +42,8 @@ export interface PreviewData {
 	texts: Record<Language, Card>;
 	/** The lesson's machines. Empty for a sandbox. */
 	nodes: PreviewNode[];
-	/** The ID of a step whose question the picture answers. An embed that begins there shows the machines instead. */
-	answers?: string | undefined;
+	/** A selector for the embeds that begin with a question which the picture answers. They show the machines instead. */
+	asking: string;
 	styles: string;
 }
 
