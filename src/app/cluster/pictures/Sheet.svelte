@@ -202,8 +202,8 @@
 
 	.sheet :global(.screen > .terminal) {
 		box-sizing: border-box;
-		height: auto;
 		min-height: var(--terminal);
+		max-height: none;
 		padding-block: 0.4em;
 		border: 0;
 	}
