@@ -150,9 +150,9 @@ it("ends a prediction's reasons when they stop being true, or at the next action
 	expect(standing(second)).toBe('over');
 });
 
-describe('with nine machines in two zones', () => {
-	const story = Story.swarm(5, 4);
-	const zones = { a: ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2'], b: ['mgr4', 'mgr5', 'wrk3', 'wrk4'] };
+describe('with ten machines in two zones', () => {
+	const story = Story.swarm(5, 5);
+	const zones = { a: ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2'], b: ['mgr4', 'mgr5', 'wrk3', 'wrk4', 'wrk5'] };
 	for (const [zone, machines] of Object.entries(zones))
 		for (const machine of machines) story.do(`docker node update --label-add zone=${zone} ${machine}`, 1);
 	story.do(create('web', '--replicas 6 --placement-pref spread=node.labels.zone'));
