@@ -245,7 +245,7 @@ export class LessonNavigator {
 		return { copies, goBack: wayBack() };
 	}
 
-	/** Notes the present step and answers. The result returns a function that restores them, once the branch has been left. */
+	/** Saves the lesson's step and answers. Call the result after leaving the branch, to get the function that restores them. */
 	private wayBackTo({ time, notes }: Session, branch: number): () => KeptWork['goBack'] {
 		const { step } = this;
 		const savedNotes = notes.serialize();

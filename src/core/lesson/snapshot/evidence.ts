@@ -77,7 +77,7 @@ export class Evidence {
 		private readonly view: ClusterView,
 		onEnd: () => void,
 		readonly files?: FileWatch,
-		/** Returns false on real machines. */
+		/** Returns true if the lesson runs in the simulation, and false if it runs on real machines. */
 		readonly isSimulated: () => boolean = () => true
 	) {
 		for (const machine of view.machines.values()) this.changes.set(machine.name, { isUp: isUp(machine), at: 0 });

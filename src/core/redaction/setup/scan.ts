@@ -50,7 +50,7 @@ export class Scan {
 		this.redacted(value, this.known.redactor.value(name, value.text), label);
 	}
 
-	/** Checks `NAME=value`, or a bare name. */
+	/** Checks a variable for a value to hide. It's written as `NAME=value`, or as a bare name. */
 	pair(pair: Excerpt): void {
 		this.known.variables.add(pair.text.split('=')[0]!);
 		this.redacted(pair, this.known.redactor.pair(pair.text), '');

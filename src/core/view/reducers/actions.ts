@@ -100,6 +100,8 @@ function originOf(
 		const command = commands.findLast((one) => one.code === undefined && fits(one));
 		return command && { seq: command.seq, t: command.at };
 	};
+	const writingOn = (where: string): { seq: number; t: number } | undefined =>
+		running(({ hasWritten, machine }) => hasWritten === true && machine === where);
 	switch (event.type) {
 		case 'fault':
 			return event;
@@ -112,12 +114,12 @@ function originOf(
 			if (event.state !== 'active' && (event.state !== 'inactive' || event.nodeId !== '')) return undefined;
 			// Only a machine's own command makes it join or leave.
 			if (machines.get(event.where)?.swarm === event.state) return undefined;
-			return running(({ hasWritten, machine }) => hasWritten === true && machine === event.where);
+			return writingOn(event.where);
 		case 'image.list':
 			if (builtImages(event.images, images.machines.get(event.where)).length === 0) return undefined;
-			return running(({ hasWritten, machine }) => hasWritten === true && machine === event.where);
+			return writingOn(event.where);
 		case 'image.transfer':
-			return running(({ hasWritten, machine }) => hasWritten === true && machine === event.where);
+			return writingOn(event.where);
 		case 'container': {
 			if (event.taskId === '' && event.state === 'running')
 				return running(({ hasEntered, machine }) => hasEntered === true && machine === event.where);

@@ -45,7 +45,7 @@ export interface NetworksTexts {
 	side(letter: string): string;
 	/** Says what a lookup has found. */
 	lookup(lookup: Lookup): string;
-	/** Heads the drawing of a lookup. */
+	/** The heading above the drawing of a DNS lookup. */
 	found: string;
 	/** States the number of networks. `seenBy` is the manager whose point of view is shown, or ''. */
 	total(networks: number, seenBy: string): string;
