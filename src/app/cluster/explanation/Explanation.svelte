@@ -1,7 +1,7 @@
 <!--
 	@component The explanation line: one sentence about the result of the learner's last action, a current failure, or
 	the hovered diagram element. It offers to step through the moments that led to the result. Outside lessons, it
-	also offers to say why something isn't working.
+	also offers to say why something isn't working. Screen readers are told its news.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
@@ -14,6 +14,7 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { diagnosesService } from '../../state/diagnosed-service.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { announceLine } from './announce-line.svelte.ts';
 	import { explainerFor } from './event-explainer.ts';
 	import { WHY } from './lazy.ts';
 	import { momentsOf } from './moments.svelte.ts';
@@ -21,6 +22,7 @@
 	import Sentence from './Sentence.svelte';
 	import { isDiagnosisWithheld } from './session-subject.ts';
 	import { reasonApart } from './shorten.ts';
+	import { spokenNews } from './spoken-news.ts';
 
 	interface Props {
 		session: Session;
@@ -91,17 +93,11 @@
 		return diagnosesService(lessonNav.guide, event.service);
 	}
 
-	let said = $derived.by((): { parts: TwoParts; time: number; isOngoing?: boolean } | undefined => {
-		const { facts, selection } = session;
+	type Said = { parts: TwoParts; time: number; isOngoing?: boolean };
+
+	/** The result of the last action, or a current failure. */
+	let current = $derived.by((): Said | undefined => {
 		const { language } = settings;
-		if (session.isCauseHidden) return undefined;
-		if (still) {
-			const [main, rest] = moments.parts(still.story.moments[still.index]!.statement, language);
-			return { parts: [main, rest + texts.stop], time: still.t };
-		}
-		const { pinned, latest } = selection;
-		const chosen = pinned ?? (facts.pastView && latest?.t === facts.pastView.t ? latest : undefined);
-		if (chosen) return { parts: withReason(chosen), time: chosen.t };
 		const { news } = moments;
 		if (!news) return undefined;
 		const { event, headline } = news;
@@ -113,6 +109,33 @@
 			event.type === 'scheduler.wait' || event.type === 'visit' || (event.type === 'journey' && event.count === 0);
 		return { parts, time: headline.is === 'event' ? headline.event.t : event.t, isOngoing };
 	});
+
+	let said = $derived.by((): Said | undefined => {
+		const { facts, selection } = session;
+		if (session.isCauseHidden) return undefined;
+		if (still) {
+			const [main, rest] = moments.parts(still.story.moments[still.index]!.statement, settings.language);
+			return { parts: [main, rest + texts.stop], time: still.t };
+		}
+		const { pinned, latest } = selection;
+		const chosen = pinned ?? (facts.pastView && latest?.t === facts.pastView.t ? latest : undefined);
+		return chosen ? { parts: withReason(chosen), time: chosen.t } : current;
+	});
+	let problem = $derived(
+		why && whyTexts && problems[0]
+			? why.problemText({ ...problems[0], input: undefined }, whyTexts).replaceAll('`', '')
+			: ''
+	);
+
+	// The news is also read out while the line explains a mark, because the keyboard's focus rests on one for long.
+	announceLine(
+		() => session,
+		() => {
+			const { news } = moments;
+			if (!current || !news) return problem;
+			return spokenNews(news, current.parts.join('') + texts.stop, session.facts.cluster, session.facts.past);
+		}
+	);
 
 	/** How long ago it happened, unless it's still going on. A sentence in the present tense would pass for news. */
 	let age = $derived(
@@ -147,12 +170,8 @@
 			{#if !still && session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}
-		{:else if why && whyTexts && problems[0]}
-			<Sentence
-				main={why.problemText({ ...problems[0], input: undefined }, whyTexts).replaceAll('`', '')}
-				rest=""
-				time={undefined}
-			/>
+		{:else if problem}
+			<Sentence main={problem} rest="" time={undefined} />
 		{:else if session.isCauseHidden || !session.selection.latest}
 			<p class="nothing">{session.isCauseHidden ? t.veiled : t.nothing}</p>
 		{/if}
