@@ -37,15 +37,25 @@ export class Announcer {
 	}
 }
 
-function spokenText(content: string | Element): string {
+export function spokenText(content: string | Element): string {
 	if (typeof content === 'string') return shortenTokens(content.replace(/\s+/g, ' '));
 	const button = content.querySelector(':scope > * > button[aria-label], :scope > button[aria-label]');
 	if (button?.ariaLabel) return spokenText(button.ariaLabel);
-	// Headings have no punctuation, so each ends a line.
 	const copy = content.cloneNode(true) as Element;
-	for (const folded of copy.querySelectorAll('details:not([open]) > :not(summary)')) folded.remove();
-	for (const heading of copy.querySelectorAll('h2, h3')) heading.append('\f');
-	return copy.textContent.split('\f').map(spokenText).join('\n');
+	for (const unread of copy.querySelectorAll(
+		'details:not([open]) > :not(summary), [aria-hidden=true], [hidden], [data-unspoken]'
+	))
+		unread.remove();
+	// Headings, choices and the like have no punctuation, so each is a line of its own.
+	for (const line of copy.querySelectorAll('h2, h3, p, li, dt, dd, [data-answers] > button, p > .button')) {
+		line.prepend('\f');
+		line.append('\f');
+	}
+	return copy.textContent
+		.split('\f')
+		.map(spokenText)
+		.filter((line) => line.trim() !== '')
+		.join('\n');
 }
 
 /** Returns the text content of an HTML fragment. */

@@ -16,7 +16,7 @@
 	});
 </script>
 
-<div id="test-activity" aria-live="off">{text}</div>
+<div id="test-activity">{text}</div>
 
 <style>
 	div {

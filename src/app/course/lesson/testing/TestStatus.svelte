@@ -1,16 +1,24 @@
 <!--
 	@component Shows the status of a step's tests, with buttons to inspect the tested copy of the cluster and to return.
+	Screen readers get each status once, in order with the lesson's other announcements.
 -->
+<script lang="ts" module>
+	/** The lists that have been read out. A list is shown anew after a look at the copy or at another step. */
+	const spoken = new WeakSet<object>();
+</script>
+
 <script lang="ts">
-	import { tick } from 'svelte';
+	import { tick, untrack } from 'svelte';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import { useApp } from '../../../state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { speech } from '../../../ui/dom/speech.svelte.ts';
+	import { spokenText } from '../announcer.svelte.ts';
 	import { reasonFor } from '../goals/reason.ts';
 	import { stepTestOf } from '../../../simulation/autoplay/step-test.svelte.ts';
 	import { reportIn } from './report.ts';
 	import TestActivity from './TestActivity.svelte';
-	import { TESTING_TEXTS } from './texts.ts';
+	import { TESTING_TEXTS, TRIAL_TEXTS } from './texts.ts';
 	import Tried from './Tried.svelte';
 
 	let { session }: { session: Session } = $props();
@@ -30,6 +38,18 @@
 	let say = $derived(reportIn(settings.language, failure?.report, note));
 	let list = $derived(test.trials?.trials.length ? test.trials : undefined);
 
+	// Load the list's words while the test is running, so that it's read out before the goal that it has reached.
+	$effect(() => void (test.isRunning && TRIAL_TEXTS[settings.language].current));
+
+	function announce(element: HTMLElement): void {
+		if (!untrack(() => lessonNav.isSkipping)) speech.say(spokenText(element));
+	}
+
+	function announceList(element: HTMLElement): void {
+		if (!spoken.has(list!)) announce(element);
+		spoken.add(list!);
+	}
+
 	async function go(where: 'copy' | 'back'): Promise<void> {
 		if (session.phase !== 'live') return;
 		if (where === 'copy') workspace.showDiagram();
@@ -42,7 +62,7 @@
 	}
 </script>
 
-<div id="test-status" role="status" tabindex="-1">
+<div id="test-status" tabindex="-1">
 	{#if t && isCopy}
 		<p><b>{t.copy}</b> {@html say}</p>
 		<button class="button primary" aria-disabled={session.phase !== 'live'} onclick={() => void go('back')}
@@ -62,14 +82,15 @@
 				report={failure?.report}
 				{note}
 				hasButton={failure !== undefined || guide.todo?.kind !== 'left'}
+				onshown={announceList}
 				oninspect={failure && (() => void go('copy'))}
 			/>
 		{/key}
 	{:else if t && test.result === 'crashed' && !test.isRunning}
-		<p>{t.crashed}</p>
+		<p {@attach announce}>{t.crashed}</p>
 		<button class="button" onclick={() => void test.run()}>{t.again}</button>
 	{:else if t && guide.state?.testRound !== undefined && !guide.isDone && guide.broken < 0}
-		<p>{t.running}</p>
+		<p {@attach announce}>{t.running}</p>
 		<TestActivity {session} />
 	{/if}
 </div>

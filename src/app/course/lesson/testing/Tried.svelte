@@ -34,9 +34,11 @@
 		hasButton?: boolean;
 		/** Opens the failed copy for commands. */
 		oninspect?: (() => void) | undefined;
+		/** Called with the message once its texts have loaded. */
+		onshown?: (element: HTMLElement) => void;
 	}
 
-	let { session, list, title, report, note = '', hasButton = true, oninspect }: Props = $props();
+	let { session, list, title, report, note = '', hasButton = true, oninspect, onshown }: Props = $props();
 	const { settings, lessonNav, workspace } = useApp();
 	const narrow = useNarrow();
 	let t = $derived(TESTING_TEXTS[settings.language].current?.testing);
@@ -135,13 +137,13 @@
 {/snippet}
 
 {#if t && words && isLoaded}
-	<div class="tried">
+	<div class="tried" {@attach (element) => untrack(() => onshown?.(element))}>
 		<p>
 			<b>{title}</b>
 			{#if hasButton && list.isWorthWatching}
-				<button class="jump" bind:this={button} onclick={() => void watch()}>{t.watch}</button>
+				<button class="jump" data-unspoken bind:this={button} onclick={() => void watch()}>{t.watch}</button>
 			{:else if hasButton && oninspect}
-				<button class="jump" title={t.show.inspectWhat} onclick={oninspect}>{t.show.inspect}</button>
+				<button class="jump" data-unspoken title={t.show.inspectWhat} onclick={oninspect}>{t.show.inspect}</button>
 			{/if}
 		</p>
 		<TrialList
