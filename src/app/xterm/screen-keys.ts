@@ -1,5 +1,5 @@
 import type { Terminal } from '@xterm/xterm';
-import { isComposing, isStepKey } from '../ui/dom/keyboard.ts';
+import { isComposing, isGlobalKey } from '../ui/dom/keyboard.ts';
 import { LeaveKeys } from './leave-keys.ts';
 import { LineSelection } from './line-selection.ts';
 import type { ScrollDirection } from './scrolling/viewport-state.ts';
@@ -47,7 +47,7 @@ export function handleKeys(terminal: Terminal, actions: KeyActions): void {
 		if (event.type !== 'keydown' || isComposing(event)) return true;
 		// Leave Ctrl+V to the browser. xterm.js handles the resulting paste event.
 		if (isCtrl(event) && isLetter(event, 'v')) return false;
-		if (isStepKey(event)) return false;
+		if (isGlobalKey(event)) return false;
 		if (isTaken(event)) {
 			event.preventDefault();
 			return false;

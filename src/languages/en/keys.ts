@@ -7,6 +7,7 @@ const groups: Group[] = [
 	{
 		title: 'Lesson and diagrams',
 		rows: [
+			['Alt+J', 'Go from the lesson to the diagram, the terminal and back, also while you type'],
 			['Alt+[ ]', "Previous step, or next step once you've finished this one"],
 			['Alt+PgUp PgDn', 'The same, on any keyboard layout, and also while you type'],
 			['PgUp PgDn', 'While you watch a lesson: step back or forward'],
@@ -24,13 +25,22 @@ const groups: Group[] = [
 		]
 	},
 	{
+		title: 'In a diagram',
+		rows: [
+			['↑ ↓', 'Go through the machines. The services come before the first one'],
+			['← →', "Go through a machine's row. Its power button is on its left"],
+			['Home End', "Go to the row's machine, or to its last task or choice"],
+			['Enter', 'Open the menu, or press the button']
+		]
+	},
+	{
 		title: 'Time',
 		rows: [
 			['Alt+P', 'Play or pause'],
 			['Alt+,', 'Go to the previous event'],
 			['Alt+.', 'Go to the next event'],
 			['Ctrl+Z', 'Undo the last command or fault; with Shift, redo it'],
-			['End or Esc', 'Go back to the present']
+			['End or Esc', 'Go back to the present. In a diagram, use Esc']
 		]
 	},
 	{

@@ -66,7 +66,7 @@
 	{/if}
 {/if}
 <p class="visually-hidden" aria-live="polite" id="time-status">{time && t.live[time]}</p>
-<p hidden id="leave-terminal">{t.terminal.leave}</p>
+<p hidden id="leave-terminal">{t.live.leave}</p>
 <p class="visually-hidden" aria-live="polite">{fault}</p>
 <div class="visually-hidden" id="spoken">
 	{#each { length: REGIONS }, i (i)}

@@ -2,8 +2,9 @@ import { flushSync, tick } from 'svelte';
 import { diagramOfKey } from '../../../core/lesson/lesson-types.ts';
 import { CLUSTER_VIEWS, viewsFor } from '../../cluster/views/lazy.ts';
 import { openSearch } from '../../course/search/open-search.ts';
-import { altShortcut, hasOptionKey, isComposing, isStepKey, typedCharacter } from '../../ui/dom/keyboard.ts';
+import { altShortcut, hasOptionKey, isComposing, isGlobalKey, typedCharacter } from '../../ui/dom/keyboard.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
+import { paneCycle } from './pane-cycle.ts';
 import { typingToTerminal } from './typing.ts';
 
 // Maps Alt shortcuts to the panes that they focus. Alt+D, Alt+E, Alt+F and Alt+Space are reserved by the browser or the
@@ -11,7 +12,7 @@ import { typingToTerminal } from './typing.ts';
 const ids = { L: 'lesson', G: 'diagram', M: 'time', W: 'explanation' } as const;
 
 /** Matches the keys that have a shortcut with Alt. */
-const SHORTCUT = /^(?:[1-7BGHLMOPTWXZ,./?[\]]|PageUp|PageDown)$/;
+const SHORTCUT = /^(?:[1-7BGHJLMOPTWXZ,./?[\]]|PageUp|PageDown)$/;
 const MODIFIERS = ['Shift', 'Control', 'Alt', 'AltGraph', 'Meta'];
 
 type Pane = (typeof ids)[keyof typeof ids];
@@ -39,7 +40,7 @@ function open({ workspace, session }: AppState, pane: Pane): void {
 }
 
 /**
- * Returns the handler for keys pressed outside text fields, and for the keys that turn the step.
+ * Returns the handler for keys pressed outside text fields, and for the keys that turn the step or leave a pane.
  * While a cluster is shown, shortcuts require Alt, and other typing goes to the terminal.
  * That includes what is typed with Option or AltGr.
  * @param hasTerminal returns false if there is no terminal to type into
@@ -51,10 +52,11 @@ export function shortcuts(
 	hasSearch = true
 ): (event: KeyboardEvent) => void {
 	const type = typingToTerminal(app);
+	const nextPane = paneCycle(app, hasTerminal);
 	/** True after Alt+T, when the next digit selects a terminal. */
 	let isChoosingTerminal = false;
 	return (event) => {
-		if (isTextInput(event.target) && !isStepKey(event)) return;
+		if (isTextInput(event.target) && !isGlobalKey(event)) return;
 		if (!isComposing(event) && handle(event)) event.preventDefault();
 	};
 
@@ -129,6 +131,9 @@ export function shortcuts(
 				if (!session) return false;
 				app.workspace.showTerminal();
 				session.files.show();
+				return true;
+			case 'J':
+				nextPane();
 				return true;
 			case 'T':
 				isChoosingTerminal = true;

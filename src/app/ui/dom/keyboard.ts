@@ -49,8 +49,11 @@ export function altShortcut(event: KeyPress, hasOption = hasOptionKey()): string
 	return /^[a-z\d,./?[\]]$/i.test(key) ? key.toUpperCase() : keyName(event);
 }
 
-/** Returns true for Alt+PageUp and Alt+PageDown. They type nothing, so they turn the step even in a field or terminal. */
-export const isStepKey = (event: KeyPress): boolean => /^Page(?:Up|Down)$/.test(altShortcut(event) ?? '');
+/**
+ * Returns true for the shortcuts that also work in a field or terminal, because they mean nothing there: Alt+PageUp and
+ * Alt+PageDown turn the step, and Alt+J goes to the next pane.
+ */
+export const isGlobalKey = (event: KeyPress): boolean => /^(?:PageUp|PageDown|J)$/.test(altShortcut(event) ?? '');
 
 const PUNCTUATION: Readonly<Record<string, string>> = {
 	Comma: ',',

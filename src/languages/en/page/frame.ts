@@ -85,6 +85,7 @@ export const frame = {
 		noLeader: "The swarm has no leader, so it can't be changed right now.",
 		goal: (goal: string): string => `Goal reached: ${goal}`,
 		next: 'Press Alt+Page Down for the next step.',
+		leave: 'Alt+J goes to the lesson and the diagram. Esc Esc, then Tab leaves the terminal.',
 		/** The name of the dialog with the whole output, and of its button. */
 		output: 'Recent output',
 		noOutput: "You haven't run a command yet.",

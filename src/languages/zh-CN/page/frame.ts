@@ -80,6 +80,7 @@ export const frame: Pick<
 		noLeader: '集群没有领导者，暂时无法修改。',
 		goal: (goal) => `目标已达成：${goal}`,
 		next: '按 Alt+Page Down 进入下一步。',
+		leave: '按 Alt+J 转到课程和图示。按两次 Esc 再按 Tab 可以离开终端。',
 		output: '最近的输出',
 		noOutput: '你还没有执行过命令。',
 		shortened: (lines) => `输出共 ${lines} 行，以上只是一部分。按 Alt+R 打开“最近的输出”，可以阅读全文。`,
