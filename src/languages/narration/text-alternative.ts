@@ -4,6 +4,7 @@ import type { ReplicasViewModel } from '../../core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 import { absenceNotes } from './raft-absences.ts';
 import { scriptsOf } from './raft-script.ts';
+import { timerState } from './raft-timers.ts';
 
 /** A diagram's text alternative: a summary and tables, built from the same view model as the diagram. */
 export interface TextAlternative {
@@ -47,6 +48,12 @@ export function raftText(view: RaftViewModel, language: Language, now = 0, isAsk
 			}))
 		});
 	}
+	const timers = view.managers.flatMap((manager) => {
+		const { machine, seq } = manager;
+		const state = timerState(manager, view, { now: Math.max(view.now, now), texts: CLUSTER_TEXTS[language], isAsked });
+		return state ? { key: machine, cells: [machine, state.wordings[0]!], seq } : [];
+	});
+	if (timers.length > 0) tables.push({ caption: table.timers, head: table.timerHead, rows: timers });
 	const entries = entryRows(view, table.entry);
 	if (entries.length > 0) {
 		const head = [...table.entryHead, ...view.log.rows.map(({ machine }) => machine)];

@@ -93,14 +93,20 @@ export const RAFT_CLAIMS: Claim[] = [
 	),
 	claim('exchange', /^(?:Decides alone|The only manager decides)/, (real) => real.voters.length === 1),
 	claim('exchange', /^Heartbeats don't cross$/, (real) => real.isSplit),
-	claim('timer', /^(?:sends heartbeats|Nothing to decide)$/, (real) => real.leaders.length > 0),
-	claim('timer', /^too few hear it$/, (real) => real.leaders.some((name) => !real.reachesMajority(name))),
-	claim('timer', /^refilled by (\w+)$/, (real, [leader]) => {
+	claim(
+		'timer',
+		/^(?:(?:Election timers: \w+\|)?sends heartbeats|Nothing to decide)$/,
+		(real) => real.leaders.length > 0
+	),
+	claim('timer', /^(?:Election timers: \w+\|)?too few hear it$/, (real) =>
+		real.leaders.some((name) => !real.reachesMajority(name))
+	),
+	claim('timer', /^(?:Election timers: \w+\|)?refilled by (\w+)$/, (real, [leader]) => {
 		const hears = (name: string): boolean =>
 			real.manager(name)!.raft.leaderMachine === leader && real.world.net.canReach(leader, name);
 		return real.leaders.includes(leader) && followers(real).some(hears);
 	}),
-	claim('timer', /^(?:no heartbeat:|asks again in) (\d+) s$/, (real, [left]) =>
+	claim('timer', /^(?:Election timers: \w+\|)?(?:no heartbeat:|asks again in) (\d+) s$/, (real, [left]) =>
 		followers(real).some((name) => {
 			const timer = real.events('raft.timer').findLast(({ where }) => where === name);
 			return timer && secondsUntil(real, timer.t + timer.timeoutMs) === +left;

@@ -120,8 +120,10 @@ export const TASK_CLAIMS: Claim[] = [
 	),
 	claim(
 		'count',
-		/^(?:The only replica|(Both) replicas|All (\d+) replicas) of (\S+) (?:is|are) running on (.+)$/,
-		(real, [both, all, name, where]) => {
+		/^(?:The only replica|The new copy|(Both) replicas|All (\d+) replicas) of (\S+) (?:is|are) running on (.+)$/,
+		(real, [both, all, name, where], { text }) => {
+			const copies = real.tasks(`${name}.1`).filter(({ id }) => real.runsOn(id) !== undefined);
+			if (text.startsWith('The new copy') && copies.length < 2) return false;
 			const wanted = Number(all || (both ? 2 : 1));
 			return wantedOf(real, name) === wanted && real.replicas(name).length >= wanted && isPlaced(real, name, where);
 		}

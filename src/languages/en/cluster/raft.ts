@@ -241,7 +241,6 @@ export const raft = {
 		const more = reachable - needed;
 		return more === 0 ? "You can't lose another one" : `You can lose ${more} more`;
 	},
-	heal: 'Repair the network',
 	sideSentence(side: Side, hasLeader: boolean, isAsked: boolean): string {
 		const who = `Side ${side.letter} (${list(side.machines)})`;
 		if (isAsked) return `${who} has ${count(side.running, 'running manager')}`;
@@ -325,6 +324,8 @@ export const raft = {
 		workerHead: ['Worker', 'Status'],
 		outsiders: 'Outside the swarm',
 		outsiderHead: ['Machine', 'Status'],
+		timers: 'Election timers',
+		timerHead: ['Manager', 'Timer'],
 		exchange: 'Latest exchange',
 		exchangeHead: ['Manager', 'What happened'],
 		messages: 'Messages on their way',

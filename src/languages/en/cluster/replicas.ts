@@ -290,7 +290,7 @@ export const replicas = {
 				: `The ${isRollback ? 'rollback' : 'update'} of ${name}${image && ` to ${image}`} is paused`;
 		return `${what}. ${progress}`;
 	},
-	serviceSentence(band: ServiceBand, used: readonly string[], nodes: number): string {
+	serviceSentence(band: ServiceBand, used: readonly string[], nodes: number, hasOldCopy: boolean): string {
 		const { name, wanted, running, mode } = band;
 		const finished = band.slots.filter(({ state }) => state === 'complete').length;
 		const where =
@@ -304,7 +304,7 @@ export const replicas = {
 		if (wanted === 0) return `${name} is scaled to zero.`;
 		const done = finished === 0 ? '' : ` ${finished} ${name} ${finished === 1 ? 'task has' : 'tasks have'} finished.`;
 		if (wanted === 1) {
-			if (running > 0) return `The only replica of ${name} is running on ${where}.`;
+			if (running > 0) return `The ${hasOldCopy ? 'new copy' : 'only replica'} of ${name} is running on ${where}.`;
 			return finished > 0 ? `The only task of ${name} has finished.` : `The only replica of ${name} isn't running.`;
 		}
 		if (running === 0)
@@ -326,7 +326,7 @@ export const replicas = {
 	 * @param used returns the names of the nodes that run a service's tasks
 	 */
 	sentence(
-		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
+		{ services: bands, inSwarm, abandoned, isOld, nodeRows }: ReplicasViewModel,
 		used: (band: ServiceBand) => readonly string[],
 		nodes: readonly MachineMark[]
 	): string {
@@ -337,7 +337,12 @@ export const replicas = {
 			bands.length === 0
 				? [`The swarm has ${count(nodes.length, 'node')}, but no services yet.`]
 				: bands.flatMap((band) => [
-						replicas.serviceSentence(band, used(band), nodes.length),
+						replicas.serviceSentence(
+							band,
+							used(band),
+							nodes.length,
+							nodeRows.some(({ tasks }) => tasks.some(({ service, copy }) => service === band.name && copy === 'old'))
+						),
 						band.isUnnoticed ? replicas.listed(band) : '',
 						replicas.updateSentence(band)
 					]);

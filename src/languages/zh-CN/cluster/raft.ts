@@ -174,7 +174,6 @@ export const raft: ClusterTexts['raft'] = {
 		const more = reachable - needed;
 		return more === 0 ? '不能再有管理节点出故障' : `还允许 ${more} 个管理节点出故障`;
 	},
-	heal: '修复网络',
 	sideSentence(side: Side, hasLeader: boolean, isAsked: boolean): string {
 		const who = `${side.letter} 侧（${list(side.machines)}）`;
 		if (isAsked) return `${who}有 ${side.running} 个管理节点在运行`;
@@ -255,6 +254,8 @@ export const raft: ClusterTexts['raft'] = {
 		outsiders: '集群之外的机器',
 		outsiderHead: ['机器', '状态'],
 		exchange: '最近一次交互',
+		timers: '选举倒计时',
+		timerHead: ['管理节点', '倒计时'],
 		exchangeHead: ['管理节点', '发生了什么'],
 		messages: '传输中的消息',
 		messageHead: ['发送方', '接收方', '消息', '内容'],

@@ -255,7 +255,7 @@ export const replicas: ClusterTexts['replicas'] = {
 				: `服务 ${name} 的${doing}已暂停${image && `，目标是 ${image}`}`;
 		return `${what}。${progress}`;
 	},
-	serviceSentence(band: ServiceBand, used: readonly string[], nodes: number): string {
+	serviceSentence(band: ServiceBand, used: readonly string[], nodes: number, hasOldCopy: boolean): string {
 		const { name, wanted, running, mode } = band;
 		const finished = band.slots.filter(({ state }) => state === 'complete').length;
 		const where =
@@ -269,7 +269,7 @@ export const replicas: ClusterTexts['replicas'] = {
 		if (wanted === 0) return `服务 ${name} 的副本数为 0。`;
 		const done = finished === 0 ? '' : `有 ${finished} 个任务已运行完毕。`;
 		if (wanted === 1) {
-			if (running > 0) return `服务 ${name} 唯一的副本运行在${pad(where)}上。`;
+			if (running > 0) return `服务 ${name} ${hasOldCopy ? '的新副本' : '唯一的副本'}运行在${pad(where)}上。`;
 			return finished > 0 ? `服务 ${name} 唯一的任务已运行完毕。` : `服务 ${name} 唯一的副本没有运行。`;
 		}
 		if (running === 0) return `服务 ${name} 的 ${wanted} 个副本都没有运行。${done}`;
@@ -282,7 +282,7 @@ export const replicas: ClusterTexts['replicas'] = {
 	unhealthySentence: (tasks: readonly string[]): string =>
 		`${tasks.length <= MAX_NAMES ? `${list(tasks)} ` : `有 ${tasks.length} 个任务`}没有通过健康检查。`,
 	sentence(
-		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
+		{ services: bands, inSwarm, abandoned, isOld, nodeRows }: ReplicasViewModel,
 		used: (band: ServiceBand) => readonly string[],
 		nodes: readonly MachineMark[]
 	): string {
@@ -292,7 +292,12 @@ export const replicas: ClusterTexts['replicas'] = {
 			bands.length === 0
 				? [`集群有 ${nodes.length} 个节点，但还没有服务。`]
 				: bands.flatMap((band) => [
-						replicas.serviceSentence(band, used(band), nodes.length),
+						replicas.serviceSentence(
+							band,
+							used(band),
+							nodes.length,
+							nodeRows.some(({ tasks }) => tasks.some(({ service, copy }) => service === band.name && copy === 'old'))
+						),
 						band.isUnnoticed ? replicas.listed(band) : '',
 						replicas.updateSentence(band)
 					]);

@@ -109,7 +109,10 @@ it('never shows two real leaders in a split, or a timer that has stopped', () =>
 		for (const { timer } of managers)
 			if (timer) expect(timer.from + timer.ms).toBeGreaterThan(story.world.sim.now - 1000);
 		const hasLeader = managers.slice(1).some(({ role }) => role === 'leader');
-		expect(raftText(viewOf(story), 'en').sentence.includes('can still change')).toBe(hasLeader);
+		const { sentence, tables } = raftText(viewOf(story), 'en');
+		expect(sentence.includes('can still change')).toBe(hasLeader);
+		const timers = tables.find(({ caption }) => caption === 'Election timers')!.rows.map(({ cells }) => cells[0]);
+		expect(timers).toEqual(expect.arrayContaining(managers.flatMap(({ machine, timer }) => (timer ? machine : []))));
 	}
 	expect(stranded).toBeGreaterThan(3);
 });

@@ -94,6 +94,8 @@ it('marks the old copy of a task that runs twice, until it has stopped', () => {
 	expect(wordsIn(layoutOf(story, about('billing'), 390, 180))).toContain('old copy');
 	expect(said(layout.panel.services)).toContain('and 1 old copy');
 	expect(textOf(story, {})).toContain('billing.1 is running twice');
+	expect(textOf(story, {})).toContain('The new copy of billing is running on');
+	expect(textOf(story, {})).not.toContain('only replica');
 	expect(wordsIn(layoutOf(story.do('fault heal', 60)))).not.toContain('copy');
 });
 

@@ -1,4 +1,4 @@
-<!-- @component The line between two sides of a partition. Its label opens a menu that can repair the network. -->
+<!-- @component The line between two sides of a partition. The button that joins them is one of the controls. -->
 <script lang="ts">
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Labels from '../glyphs/Labels.svelte';
@@ -12,11 +12,10 @@
 	<path d="M{label.x + label.width + 8} {y + height / 2}H{x + width}M{x - 8} {y + height / 2}H{label.x - 5}" />
 	<g
 		data-mark="cut {split.side}"
-		data-machine={split.machine}
+		data-on={split.machine}
 		data-seq={seq}
-		role="button"
-		aria-label="{texts.machine.split}{texts.comma}{texts.raft.heal}"
-		tabindex="-1"
+		role="graphics-symbol"
+		aria-label={texts.machine.split}
 	>
 		<rect class="hit" x={label.x - 4} {y} width={label.width + 8} {height} />
 		<Labels labels={[label]} />
@@ -33,7 +32,6 @@
 
 	[data-mark] {
 		outline: none;
-		cursor: pointer;
 	}
 
 	.hit {
