@@ -101,6 +101,15 @@ describe.each(LANGUAGES)('in %s, the margin and the controls', (language) => {
 		questionMargin({ question, guess: 0, result: state.verdicts[0] }, world.view, texts),
 		{ ...EMPTY_MARGIN, shapes: drawnShapesOf(scale, [0], state) }
 	];
+	it('give each button for a side a name of its own', () => {
+		const sides = {
+			...question,
+			point: { ...question.point!, at: 'side' as const, targets: [['mgr1'], ['wrk1', 'wrk2']] }
+		};
+		const { pointers } = questionMargin({ question: sides, guess: undefined, result: undefined }, world.view, texts);
+		expect(new Set([...pointers.values()].map((one) => one.is === 'choice' && one.name)).size).toBe(3);
+	});
+
 	const isWithin = (part: Box, { x, y, width, height }: Box): boolean =>
 		part.x >= x && part.y >= y && part.x + part.width <= x + width && part.y + part.height <= y + height;
 

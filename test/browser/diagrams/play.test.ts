@@ -158,7 +158,7 @@ it("the start page's live swarm takes the keyboard's focus, and Enter pulls a pl
 	const page = await site.open('');
 	await page.getByRole('button', { name: demo.toy.invite }).press('Enter');
 	await page.locator('.toy [data-mark]:focus').waitFor();
-	await page.keyboard.press('ArrowRight');
+	await page.keyboard.press('ArrowLeft');
 	await page.keyboard.press('Enter');
 	await page.getByRole('button', { name: /^Turn \w+ back on/ }).waitFor();
 });

@@ -69,13 +69,14 @@ export function questionMargin(
 	const machinesOf = (names: string[]): string[] =>
 		at === 'replica' ? [cluster.machineOfNode(tasks.findLast(({ name }) => name === names[0])?.nodeId ?? '')] : names;
 
-	function pointerOf(names: string[], index: number): Pointer | undefined {
+	function pointerOf(names: string[], index: number, machine: string): Pointer | undefined {
 		const name = names.join(texts.comma);
+		const others = names.filter((one) => one !== machine);
 		if (guess === undefined)
 			return {
 				is: 'choice',
 				index,
-				name,
+				name: at === 'side' && others.length > 0 ? t.sideOf(machine, others) : name,
 				label: at === 'side' ? t.side(sideIndexOf(names, targets, [...cluster.machines.keys()])) : t.here
 			};
 		const [isGuess, isRight] = [index === guess, result?.came.includes(index)];
@@ -90,9 +91,10 @@ export function questionMargin(
 	const rank = (index: number): number => (index === result?.came[0] ? 0 : index === guess ? 1 : 2);
 	const pointers = new Map<string, Pointer>();
 	for (const index of [...targets.keys()].sort((a, b) => rank(a) - rank(b))) {
-		const pointer = pointerOf(targets[index]!, index);
-		for (const machine of machinesOf(targets[index]!))
+		for (const machine of machinesOf(targets[index]!)) {
+			const pointer = pointerOf(targets[index]!, index, machine);
 			if (pointer && !pointers.has(machine)) pointers.set(machine, pointer);
+		}
 	}
 	const task = result?.reasons?.at === 'node' ? result.reasons.task : undefined;
 	const why = task ? t.placing(task) : [t.why(age), ...(age ? [age] : []), t.why()];

@@ -28,6 +28,7 @@
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import { panelHeight } from './panel-height.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
+	import PictureKeys from './PictureKeys.svelte';
 	import { VIEWPOINTS } from './lazy.ts';
 	import { highlightsFor } from '../../simulation/session/highlights.ts';
 	import { scrollToMark } from './scroll-to-mark.ts';
@@ -252,6 +253,7 @@
 						{/if}
 					{/if}
 				</div>
+				<PictureKeys />
 			</div>
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
 			{#if session.selection.still}<MomentStill still={session.selection.still} />{/if}

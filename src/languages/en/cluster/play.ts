@@ -35,10 +35,22 @@ export const play = {
 		label: (rate: number): string => (rate === 0 ? 'Visitors: none' : `Visitors: ${rate} a second`),
 		brief: (rate: number): string => (rate === 0 ? 'Visitors' : `${rate} a sec.`)
 	},
+	keys: {
+		brief: [
+			['↑ ↓', 'machines'],
+			['← →', 'in a row'],
+			['Enter', 'menu or button'],
+			['Alt+J', 'terminal']
+		] as [keys: string, does: string][],
+		spoken:
+			'Up and Down go through the machines, and Left and Right through one row. Enter opens a menu or presses a button. Alt+J goes on to the terminal.'
+	},
 	pick: 'Pick one',
 	here: 'Here',
 	side: (index: number): string => `Side ${String.fromCharCode(65 + index)}`,
 	choose: (name: string): string => `Predict ${name}`,
+	/** Names a side's choice on one of its rows. */
+	sideOf: (machine: string, others: readonly string[]): string => `the side of ${machine}, with ${listSome(others)}`,
 	guess: ['your guess'],
 	/** @param age how long ago the result came, if it isn't fresh */
 	why: (age?: string): string => (age ? `Why, ${age}` : 'Why'),

@@ -31,10 +31,20 @@ export const play: ClusterTexts['play'] = {
 		label: (rate) => (rate === 0 ? '访客：无' : `访客：每秒 ${rate} 个`),
 		brief: (rate) => (rate === 0 ? '访客' : `每秒 ${rate} 个`)
 	},
+	keys: {
+		brief: [
+			['↑ ↓', '切换机器'],
+			['← →', '行内移动'],
+			['Enter', '菜单或按钮'],
+			['Alt+J', '终端']
+		],
+		spoken: '按上下键切换机器，按左右键在一行内移动。按 Enter 打开菜单或按下按钮，按 Alt+J 转到终端。'
+	},
 	pick: '选一个',
 	here: '这台',
 	side: (index) => `${String.fromCharCode(65 + index)} 侧`,
 	choose: (name) => `预测 ${name}`,
+	sideOf: (machine, others) => `${machine} 所在的一侧（还有 ${others.join('、')}）`,
 	guess: ['你的预测'],
 	why: (age) => (age ? `原因（${age}）` : '原因'),
 	placing: (task) => [`分配 ${task} 之前`, `${task} 之前`, '原因'],

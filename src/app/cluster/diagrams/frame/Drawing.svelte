@@ -17,6 +17,8 @@
 		zoom?: number;
 		/** True if the diagram is a strip in Compare, which can't be focused with the keyboard. */
 		peek: boolean;
+		/** True if the drawing has a row for each machine, which the arrow keys follow. */
+		hasRows?: boolean;
 		onmenu?: DrawingProps<unknown>['onmenu'];
 		/** Colours of the service that is drawn. */
 		service?: { fill: string; soft: string } | undefined;
@@ -30,6 +32,7 @@
 		height,
 		zoom = 1,
 		peek,
+		hasRows = false,
 		onfocus,
 		onmenu = () => {},
 		service,
@@ -48,7 +51,7 @@
 	aria-describedby="{uid}-sentence"
 	style:--service={service?.fill}
 	style:--soft={service?.soft}
-	use:roving={{ onfocus, onmenu, stop: !peek }}
+	use:roving={{ onfocus, onmenu, hasRows, stop: !peek }}
 >
 	<desc id="{uid}-sentence">{sentence}</desc>
 	{@render children()}

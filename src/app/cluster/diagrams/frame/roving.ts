@@ -1,6 +1,10 @@
+import { isFault, markAfter, type PlacedMark } from './mark-lines.ts';
+
 interface RovingOptions {
 	/** True if the diagram is a tab stop. If false, no event listeners are installed. */
 	stop: boolean;
+	/** True if the marks are machines' rows. Other diagrams' marks are found by their direction. */
+	hasRows?: boolean;
 	onfocus: (seq: number | undefined) => void;
 	onmenu: (machine: string, mark: Element) => void;
 }
@@ -19,6 +23,8 @@ export function roving(root: HTMLElement | SVGElement, options: RovingOptions) {
 	// goes straight to a child of an `application`.
 	root.setAttribute('role', 'toolbar');
 	let lastKey = '';
+	/** The moves by direction that have led to the focused mark, which the opposite keys retrace. */
+	let trail: { from: Marked; to: Marked; key: string }[] = [];
 	const marks = (): Marked[] => [...root.querySelectorAll<Marked>('[data-mark]')];
 	const markOf = (target: EventTarget | null): Marked | null =>
 		target instanceof Element ? target.closest<Marked>('[data-mark]') : null;
@@ -32,12 +38,15 @@ export function roving(root: HTMLElement | SVGElement, options: RovingOptions) {
 	function focusin(event: Event): void {
 		const mark = markOf(event.target);
 		if (mark) {
-			lastKey = mark.dataset['mark'] ?? '';
+			// Coming back to the diagram mustn't put the focus on a button that breaks something.
+			if (!isFault({ kind: kindOf(mark) })) lastKey = mark.dataset['mark'] ?? '';
 			root.tabIndex = -1;
 			notify(mark);
 		} else if (event.target === root) {
 			const all = marks();
-			focus(all.find((one) => one.dataset['mark'] === lastKey) ?? all[0]);
+			focus(
+				all.find((one) => one.dataset['mark'] === lastKey) ?? (options.hasRows ? all.find(isRow) : undefined) ?? all[0]
+			);
 		}
 	}
 
@@ -61,14 +70,25 @@ export function roving(root: HTMLElement | SVGElement, options: RovingOptions) {
 			onmenu(machine, mark);
 			return;
 		}
-		const direction = DIRECTIONS[key];
-		if (!direction || shiftKey) return;
-		const next = mark ? nearest(mark, marks(), direction) : marks()[0];
+		if (shiftKey || !(key in DIRECTIONS || key === 'Home' || key === 'End')) return;
+		const next = !mark ? marks()[0] : options.hasRows ? inRows(mark, marks(), key) : byDirection(mark, key);
 		if (!next) return;
 		event.preventDefault();
 		event.stopPropagation();
 		focus(next);
 		next.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+	}
+
+	function byDirection(from: Marked, key: string): Marked | undefined {
+		const direction = DIRECTIONS[key];
+		if (!direction) return marks().at(key === 'Home' ? 0 : -1);
+		if (trail.at(-1)?.to !== from) trail = [];
+		const last = trail.at(-1);
+		if (last?.from.isConnected && DIRECTIONS[last.key]!.every((along, i) => along === -direction[i]!))
+			return trail.pop()!.from;
+		const to = nearest(from, marks(), direction);
+		if (to) trail.push({ from, to, key });
+		return to;
 	}
 
 	function click(event: Event): void {
@@ -147,7 +167,27 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
 	ArrowDown: [0, 1]
 };
 
-/** A machine's row counts as being where its icon is, this far from its left end, so that its tasks are to its right. */
+const isRow = (mark: Marked): boolean => mark.classList.contains('node');
+
+function kindOf(mark: Marked): PlacedMark['kind'] {
+	const control = mark.dataset['control']?.split(' ')[0];
+	if (control === undefined) return isRow(mark) ? 'machine' : 'other';
+	return control === 'power' ? 'switch' : control === 'gap' ? 'gap' : 'control';
+}
+
+/** Measures a row without its focus ring, which would move it. */
+const boxOf = (mark: Marked): DOMRect =>
+	((isRow(mark) && mark.querySelector('.sheet')) || mark).getBoundingClientRect();
+
+function inRows(from: Marked, marks: Marked[], key: string): Marked | undefined {
+	const placed = marks.map((mark) => {
+		const { x, y, width, height } = boxOf(mark);
+		return { mark, kind: kindOf(mark), x, y, width, height };
+	});
+	return markAfter(placed, placed[marks.indexOf(from)]!, key)?.mark;
+}
+
+/** A machine counts as being where its icon is, this far from its left end, so that its tasks are to its right. */
 const NODE_HEAD_PX = 20;
 
 /**
@@ -157,8 +197,7 @@ const NODE_HEAD_PX = 20;
 function nearest(from: Marked, marks: Marked[], [dx, dy]: readonly [number, number]): Marked | undefined {
 	const centre = (mark: Marked) => {
 		const isNode = mark.dataset['mark']?.startsWith('node ');
-		// Measure a row without its focus ring, which would put the other rows to its right.
-		const box = ((isNode && mark.querySelector('.sheet')) || mark).getBoundingClientRect();
+		const box = boxOf(mark);
 		return { x: box.x + Math.min(box.width / 2, isNode ? NODE_HEAD_PX : Infinity), y: box.y + box.height / 2 };
 	};
 	const here = centre(from);

@@ -76,6 +76,7 @@
 		height={Math.max(frame.height, height)}
 		zoom={space.box.zoom}
 		peek={false}
+		hasRows
 		{onfocus}
 		{onmenu}
 	>
