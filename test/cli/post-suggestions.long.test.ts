@@ -134,7 +134,9 @@ test('points to its guess of the machines', () => {
 
 test('counts the blocks that fail on purpose', () => {
 	const marked = (command: string): string => `<div data-swarmlab="fails"></div>\n\n${fence(command)}`;
-	expect(check(ONE + marked('false') + marked('true'))).toMatch(/0 problems found. 1 block fails on purpose\n$/);
+	expect(check(ONE + marked('false') + marked('true'))).toMatch(
+		/0 problems found. 1 block fails on purpose\. Warning: 1 error in your post doesn't happen\n$/
+	);
 });
 
 test('names a typographic dash as the only cause', () => {

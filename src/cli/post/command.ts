@@ -7,7 +7,10 @@ import { planPage, reportOnSeries, type Page, type PostReport } from './report.t
 
 export const POST_OPTIONS: readonly OptionRow[] = [
 	{ name: 'series', text: 'run all files in order on one cluster, as if their tags named the same series' },
-	{ name: 'json', text: 'print one JSON object: {posts: [{file, machines, blocks, nodes, services, problems}]}' }
+	{
+		name: 'json',
+		text: 'print one JSON object: {posts: [{file, machines, blocks, nodes, services, problems, warnings}]}'
+	}
 ];
 
 const MAX_CHARACTERS = 5_000_000;

@@ -3,6 +3,7 @@ import type { Question } from '../../post/post-types.ts';
 import { actionText, brief, REASONS } from './action-text.ts';
 import type { CheckedAction } from './check.ts';
 import type { Unused } from './guesses.ts';
+import { missingErrorsIn } from './missing-errors.ts';
 import type { ReportedBlock } from './outline.ts';
 import { linesText, pasteLines } from './paste-lines.ts';
 import type { PostReport } from './report.ts';
@@ -30,18 +31,23 @@ Where you can't use HTML, add a line to the block: # swarmlab: HINT`,
 	html: 'If a generator writes this page, put the hints above the same blocks in its source.'
 };
 
-function blockLines({ actions, line, firstLine, mayFail, broken }: ReportedBlock): string[] {
+function blockLines(block: ReportedBlock): string[] {
+	const { actions, line, firstLine, mayFail, broken } = block;
 	const row = (at: number | undefined, status: string, text: string): string =>
 		`${String(at ?? '').padStart(6)}  ${status.padEnd(9)}  ${text}`;
 	if (actions.length === 0) return [row(line, 'no button', brief(firstLine))];
 	const failure = mayFail ? 'marked' : 'FAILS';
-	const isMarkNeedless =
-		mayFail && broken.length === 0 && actions.every(({ status, remark }) => status !== 'failed' && !remark);
+	const shouldFail = new Set(missingErrorsIn(block).map(({ action }) => action));
 	return [
 		...actions.flatMap((action) => {
 			const remark = action.remark && REMARKS[action.remark];
 			const status =
-				remark?.status ?? { done: 'ok', stopped: 'stopped', failed: action.isSetup ? 'FAILS' : failure }[action.status];
+				remark?.status ??
+				{
+					done: shouldFail.has(action) ? 'no error' : 'ok',
+					stopped: 'stopped',
+					failed: action.isSetup ? 'FAILS' : failure
+				}[action.status];
 			const why = remark?.text ?? (action.status === 'stopped' && action.reason && REASONS[action.reason]);
 			const notes = [...replacementLines(action), ...(status === 'FAILS' ? [] : action.notes)];
 			return [
@@ -49,8 +55,7 @@ function blockLines({ actions, line, firstLine, mayFail, broken }: ReportedBlock
 				...notes.map((note) => row(undefined, '', note))
 			];
 		}),
-		...broken.map(({ name, error }) => row(line, failure, `service ${name}: ${error}`)),
-		...(isMarkNeedless ? [row(undefined, '', 'This block is marked with "fails", but it works.')] : [])
+		...broken.map(({ name, error }) => row(line, failure, `service ${name}: ${error}`))
 	];
 }
 
@@ -95,7 +100,8 @@ function problemLines({ file, problems }: PostReport): string[] {
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-function totalsLine({ blocks, problems, unused, lacksServices }: PostReport, buttons: number, causes: number): string {
+function totalsLine(report: PostReport, buttons: number, causes: number): string {
+	const { blocks, problems, warnings, unused, lacksServices } = report;
 	const more = problems.length - causes;
 	const marked = blocks.filter(
 		({ mayFail, actions, broken }) =>
@@ -105,13 +111,16 @@ function totalsLine({ blocks, problems, unused, lacksServices }: PostReport, but
 		`${counted(blocks.length, 'block')}, ${buttons} with a button, ${counted(causes, 'problem')} found`,
 		more > 0 ? `, causing ${counted(more, 'more failure')}` : '',
 		marked > 0 ? `. ${counted(marked, 'block')} ${marked === 1 ? 'fails' : 'fail'} on purpose` : '',
+		warnings.length > 0
+			? `. Warning: ${counted(warnings.length, 'error')} in your post ${warnings.length === 1 ? "doesn't" : "don't"} happen`
+			: '',
 		lacksServices ? ". Warning: none of the post's services ran" : '',
 		unused.length > 0 ? `. Not used: ${unused.length} (see above)` : ''
 	].join('');
 }
 
 export function reportText(report: PostReport): string {
-	const { file, lacksTag, isFormed, continues, format, machines, blocks, nodes, services, problems } = report;
+	const { file, lacksTag, isFormed, continues, format, machines, blocks, nodes, services, problems, warnings } = report;
 	const list = (title: string, items: string[]): string[] =>
 		items.length > 0 ? [`${title}:`, ...items.map((item) => `  ${item}`)] : [`${title}: none`];
 	const buttons = blocks.filter(({ actions }) => actions.length > 0).length;
@@ -147,7 +156,10 @@ export function reportText(report: PostReport): string {
 		guesses.length > 0 ? list('Guesses. If one is wrong, edit its hint and paste it', guesses) : [],
 		unused.length > 0 ? list('Not used', unused) : [],
 		causes,
-		problems.some(({ fix, isMadeUp }) => fix && !isMadeUp) ? [PASTING[format]] : [],
+		warnings.map(({ line, message, advice }) =>
+			`${placeOf(file, line)}: warning: ${message}\n${advice}`.replaceAll('\n', '\n    ')
+		),
+		problems.some(({ fix, isMadeUp }) => fix && !isMadeUp) || warnings.some(({ fix }) => fix) ? [PASTING[format]] : [],
 		lacksTag ? ["This page doesn't have <swarm-lab post></swarm-lab>, so readers won't see any buttons yet."] : [],
 		[totalsLine(report, buttons, causes.length)]
 	];

@@ -8,11 +8,12 @@ import { Causes } from './causes.ts';
 import { checkSeries, type CheckedPost } from './check.ts';
 import { curesFor, type Cure } from './cures.ts';
 import { guessesIn, misnamedFiles, unusedIn, type Unused } from './guesses.ts';
+import { missingErrorsIn, waitBefore, WAITS, type Warning } from './missing-errors.ts';
 import { outcomesOf, reportBlocks, type Problem } from './outcomes.ts';
 import { outlineOf, type Outline, type ReportedBlock, type Suggestion } from './outline.ts';
 import { pasteLines, type PostFormat } from './paste-lines.ts';
 import { isPage, readPost } from './read-post.ts';
-import { failureKey, Trials } from './trials.ts';
+import { failureKey, missingKey, Trials } from './trials.ts';
 
 export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	file: string;
@@ -30,6 +31,8 @@ export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	guesses: Suggestion[];
 	unused: Unused[];
 	problems: Problem[];
+	/** The commands that succeed, although the post says that they fail. They change no exit code. */
+	warnings: Warning[];
 }
 
 const MAX_ACTIONS = 2000;
@@ -104,7 +107,8 @@ export function reportOnSeries(pages: readonly Page[]): PostReport[] {
 			blocks,
 			guesses: guessesIn(outline, continues !== undefined),
 			unused: unusedIn(outline),
-			problems
+			problems,
+			warnings: warningsOf(reportBlocks(parts, checked, true), n, format, outline, trials)
 		};
 	});
 }
@@ -146,7 +150,43 @@ function problemsOf(
 	return problems;
 }
 
-function adviceOf({ advice, fix, edit, isMadeUp }: Cure, format: PostFormat): Partial<Problem> {
+/**
+ * @param numbered the page's blocks with a line for each command, which a built page's blocks don't have
+ * @param page the page's index in its series
+ */
+function warningsOf(
+	numbered: readonly ReportedBlock[],
+	page: number,
+	format: PostFormat,
+	outline: Outline,
+	trials: Trials
+): Warning[] {
+	return outline.sections.flatMap((section, block) =>
+		missingErrorsIn(section.block).map((missing): Warning => {
+			const { action, message } = missing;
+			const warning = { line: action.line, message };
+			const key = missingKey(page, block, missing);
+			if (!trials.isMissing(key))
+				return { ...warning, advice: 'It fails once you follow the advice for the earlier blocks.' };
+			const { line = 0, actions } = numbered[block]!;
+			const row = (actions[section.block.actions.indexOf(action)]!.line ?? line) - line;
+			for (const seconds of WAITS) {
+				const cure = waitBefore(action, section, row, seconds);
+				const helps = trials.bringsError(cure, { key, page, outline });
+				if (helps) return { ...warning, ...adviceOf(cure, format) };
+				if (helps === undefined) return { ...warning, advice: 'Fix the rest first, and check again.' };
+			}
+			const advice =
+				"Waiting doesn't cure this. Check that your blocks cause the error, and run on the right machines.";
+			return { ...warning, advice };
+		})
+	);
+}
+
+function adviceOf(
+	{ advice, fix, edit, isMadeUp }: Cure,
+	format: PostFormat
+): Pick<Cure, 'advice' | 'fix' | 'isMadeUp'> {
 	if (!fix) return { advice };
 	if (isMadeUp) return { advice, fix, isMadeUp };
 	const text = `${advice}\nPaste ${pasteLines([fix], format)[0]!}`;

@@ -4,6 +4,7 @@ import type { PostPart, PostPlan } from '../../post/post-types.ts';
 import type { Cause } from './causes.ts';
 import { checkSeries, type CheckedPost } from './check.ts';
 import type { Cure } from './cures.ts';
+import { missingErrorsIn, type MissingError } from './missing-errors.ts';
 import { outcomesOf, reportBlocks, type Outcome } from './outcomes.ts';
 import type { Outline } from './outline.ts';
 
@@ -11,6 +12,9 @@ interface Source {
 	parts: readonly PostPart[];
 	series: string | undefined;
 }
+
+/** The keys of a replay's failures, and of its commands that should fail. */
+type State = Record<'failures' | 'missing', Set<string>>;
 
 interface Target {
 	key: string;
@@ -27,11 +31,15 @@ const MAX_TRIALS = 20;
 export const failureKey = (page: number, block: number, { text, problem }: Outcome): string =>
 	`${page}/${block} ${problem?.kind === 'setup' ? 'setup ' : ''}${text}`;
 
+/** Like `failureKey`, for a command that should fail. */
+export const missingKey = (page: number, block: number, { action }: MissingError): string =>
+	`${page}/${block} ${action.text}`;
+
 const blockOf = (key: string): string => key.slice(0, key.indexOf(' '));
 
 /** Keeps each cure that has helped, so that later ones are tried with it, as the author will paste them. */
 export class Trials {
-	private failures: Set<string>;
+	private state: State;
 	private readonly cured = new Map<string, Cause>();
 	private left = MAX_TRIALS;
 
@@ -39,7 +47,7 @@ export class Trials {
 		private pages: readonly Source[],
 		checked: readonly CheckedPost[]
 	) {
-		this.failures = failuresIn(pages, checked);
+		this.state = stateOf(pages, checked);
 	}
 
 	/** Returns the problem whose cure has also removed this failure, if any. */
@@ -47,27 +55,53 @@ export class Trials {
 		return this.cured.get(key);
 	}
 
+	/** Returns true if a command that should fail still succeeds, with the cures so far. */
+	isMissing(key: string): boolean {
+		return this.state.missing.has(key);
+	}
+
 	/** Returns true if the cure removes the failure, and makes nothing fail that has worked. */
 	cures(cure: Cure, { key, self, page, outline }: Target): boolean {
-		if (this.left-- <= 0) return false;
+		const trial = this.replay(cure, page, outline);
+		if (!trial) return false;
+		const [before, after] = [this.state.failures, trial.state.failures];
+		const troubled = new Set([...before].map(blockOf));
+		// Another block that had failed may now get further, and fail at a later command.
+		const isWorse = [...after].some(
+			(one) => !before.has(one) && (blockOf(one) === blockOf(key) || !troubled.has(blockOf(one)))
+		);
+		if (after.has(key) || isWorse) return false;
+		// The author won't paste a made-up file, so no other cure may rely on it.
+		if (cure.isMadeUp) return true;
+		for (const one of before) if (!after.has(one) && one !== key) this.cured.set(one, self);
+		({ pages: this.pages, state: this.state } = trial);
+		return true;
+	}
+
+	/**
+	 * Returns true if the cure makes the command fail as the post says, and causes no problem. Returns undefined if no
+	 * replay is left.
+	 */
+	bringsError(cure: Cure, { key, page, outline }: Omit<Target, 'self'>): boolean | undefined {
+		if (this.left <= 0) return undefined;
+		const trial = this.replay(cure, page, outline);
+		if (!trial) return false;
+		const { failures, missing } = trial.state;
+		if (missing.has(key) || [...failures].some((one) => !this.state.failures.has(one))) return false;
+		({ pages: this.pages, state: this.state } = trial);
+		return true;
+	}
+
+	/** Returns undefined if no replay is left, or if the cure is a hint that the post can't take. */
+	private replay(cure: Cure, page: number, outline: Outline): { pages: Source[]; state: State } | undefined {
+		if (this.left-- <= 0) return undefined;
 		const pages = this.pages.map((one, n) =>
 			n === page ? { ...one, parts: withCure(one.parts, cure, outline) } : one
 		);
 		const plans = planSeries(pages);
-		const failures = failuresIn(pages, checkSeries(plans));
-		const troubled = new Set([...this.failures].map(blockOf));
-		// Another block that had failed may now get further, and fail at a later command.
-		const isWorse = [...failures].some(
-			(one) => !this.failures.has(one) && (blockOf(one) === blockOf(key) || !troubled.has(blockOf(one)))
-		);
 		const hintProblems = (all: readonly PostPlan[]): number => all[page]!.problems.length;
-		if (failures.has(key) || isWorse || hintProblems(plans) > hintProblems(planSeries(this.pages))) return false;
-		// The author won't paste a made-up file, so no other cure may rely on it.
-		if (cure.isMadeUp) return true;
-		for (const one of this.failures) if (!failures.has(one) && one !== key) this.cured.set(one, self);
-		this.pages = pages;
-		this.failures = failures;
-		return true;
+		if (hintProblems(plans) > hintProblems(planSeries(this.pages))) return undefined;
+		return { pages, state: stateOf(pages, checkSeries(plans)) };
 	}
 }
 
@@ -78,7 +112,7 @@ function withCure(parts: readonly PostPart[], { fix, edit }: Cure, { sections }:
 	return parts.flatMap((part): PostPart[] => {
 		if (part.type !== 'code') return [part];
 		block++;
-		const code = block === edited ? { ...part, text: part.text.replace(edit!.from, edit!.to) } : part;
+		const code = block === edited ? { ...part, text: part.text.replace(edit!.from, () => edit!.to) } : part;
 		return block === hinted ? [{ type: 'hint', text: fix!.hint }, code] : [code];
 	});
 }
@@ -90,11 +124,12 @@ function planSeries(pages: readonly Source[]): PostPlan[] {
 	return plans;
 }
 
-function failuresIn(pages: readonly Source[], checked: readonly CheckedPost[]): Set<string> {
-	const keys = pages.flatMap(({ parts }, page) =>
-		reportBlocks(parts, checked[page]!, false).flatMap((block, i) =>
-			outcomesOf(block).flatMap((one) => (one.problem ? failureKey(page, i, one) : []))
-		)
-	);
-	return new Set(keys);
+function stateOf(pages: readonly Source[], checked: readonly CheckedPost[]): State {
+	const state: State = { failures: new Set(), missing: new Set() };
+	for (const [page, { parts }] of pages.entries())
+		for (const [i, block] of reportBlocks(parts, checked[page]!, false).entries()) {
+			for (const one of outcomesOf(block)) if (one.problem) state.failures.add(failureKey(page, i, one));
+			for (const one of missingErrorsIn(block)) state.missing.add(missingKey(page, i, one));
+		}
+	return state;
 }

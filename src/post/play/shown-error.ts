@@ -9,6 +9,10 @@ const ERROR =
 const NOT_THE_ERROR =
 	/^(?:Swarmlab\b|(?:See|Run|Try) '|Unable to find image|WARNING|Operation continuing|errors pretty)/;
 
+/** Matches a line with which Docker's client, the shell or a network tool reports that it has failed. */
+const TOOL_ERROR =
+	/^ ?(?:(?:docker: )?error(?: response from daemon| during connect)?:|cannot connect to the docker daemon|failed to connect to the docker api|curl: \(\d+\)|(?:ping|wget|ssh): |\d+ packets transmitted.* 100% packet loss).*/im;
+
 /** What differs between two runs or two versions, with its replacement. The patterns see lower-case text. */
 const VARIATIONS: readonly (readonly [RegExp, string])[] = [
 	[
@@ -53,6 +57,9 @@ export function errorLines(output: string): string[] {
 		.filter((line) => ERROR.test(line) && !NOT_THE_ERROR.test(line));
 	return lines.filter((line, i) => i === lines.length - 1 || /^error\b|command not found/i.test(line));
 }
+
+/** Returns the first line of an output that's certainly an error. `errorLines` also takes likely ones. */
+export const toolErrorIn = (output: string): string | undefined => TOOL_ERROR.exec(output)?.[0].trim();
 
 const flatten = (text: string): string => text.toLowerCase().replace(/\s+/g, ' ').replaceAll('’', "'");
 
