@@ -41,6 +41,7 @@
 		onmachine,
 		children
 	}: Props = $props();
+	let lead = $derived(scene.leadLength ?? scene.caption.length);
 </script>
 
 <div class="screen">
@@ -49,10 +50,18 @@
 	</div>
 	<div class="band">
 		<!-- In a paragraph, the lesson's styles would let a line break between code and its punctuation. -->
-		<div class="caption" aria-live={isAnnounced ? 'polite' : 'off'} aria-atomic="true">
+		<div
+			class="caption"
+			class:unsaid={scene.pending?.what === 'caption'}
+			aria-live={isAnnounced ? 'polite' : 'off'}
+			aria-atomic="true"
+		>
 			{#if scene.skipped}<small>{scene.skipped}</small>{/if}
-			<Coded text={scene.caption} />
+			<Coded text={scene.caption.slice(0, lead)} /><span class:unsaid={scene.pending}
+				><Coded text={scene.caption.slice(lead)} /></span
+			>
 		</div>
+		{#if scene.pending?.what === 'caption'}<div class="title" aria-hidden="true">{scene.pending.title}</div>{/if}
 		{@render children?.()}
 	</div>
 	{#if rows > 0}<SceneTerminal command={scene.command} {rows} />{/if}
@@ -97,6 +106,21 @@
 		max-width: 56em;
 		overflow-wrap: anywhere;
 		text-wrap: balance;
+	}
+
+	/* The rest of a caption keeps its place, so that the lines don't move when it appears. */
+	.unsaid {
+		opacity: 0;
+	}
+
+	.caption,
+	.title {
+		grid-area: 1 / 1;
+	}
+
+	.title {
+		align-self: center;
+		color: var(--ink-2);
 	}
 
 	small {

@@ -38,6 +38,11 @@ export interface Shot {
 	show?: readonly Showable[];
 	picture: Run | { story: number; moment: number };
 	caption: string;
+	/**
+	 * If set, the caption waits for its picture: this many characters appear once the command has been entered, and the
+	 * rest, with the answer, when the run is over.
+	 */
+	leadLength?: number;
 	command?: ShotCommand;
 	/** Says how much time was left out before this shot or is compressed in it, as in "12 s later". */
 	skipped?: string;
@@ -98,6 +103,9 @@ export interface Scene extends Pick<Shot, 'diagram' | 'caption'> {
 	/** `typed` is the number of the text's characters that are visible, and `above` has the shot's earlier commands. */
 	command: (SceneCommand & { typed: number; above?: readonly SceneCommand[] }) | undefined;
 	skipped: string | undefined;
+	leadLength?: number | undefined;
+	/** What's still hidden: the whole caption, for which the chapter's title stands in, or only its result. */
+	pending?: { what: 'caption' | 'result'; title: string } | undefined;
 	/** True while a question is open, whose answer the diagram mustn't explain. */
 	isAsked: boolean;
 	/** What the diagram draws large. */

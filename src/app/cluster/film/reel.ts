@@ -52,7 +52,7 @@ export class Reel {
 	sceneAt(position: number): Scene {
 		const index = this.shotAt(position);
 		const shot = this.film.shots[index]!;
-		const { diagram, caption, show = [], command, skipped, hold } = shot;
+		const { diagram, caption, show = [], command, skipped, hold, leadLength } = shot;
 		const elapsed = position - this.starts[index]!;
 		const commands = command ? [...(command.earlier ?? []), command] : [];
 		const enterAt = command?.isTyped ? typingMs(commands[0]!.text) : 0;
@@ -66,7 +66,8 @@ export class Reel {
 				return { machine, text, lines: shown?.lines ?? [] };
 			});
 		const latest = above.pop();
-		const subject = this.film.chapters[shot.chapter]?.subject;
+		const { subject, title = '' } = this.film.chapters[shot.chapter] ?? {};
+		const isPending = leadLength !== undefined && 'ms' in shot.picture && elapsed < enterAt + shot.picture.ms;
 		return {
 			...picture,
 			machines: this.film.machines,
@@ -74,6 +75,8 @@ export class Reel {
 			show,
 			caption,
 			skipped,
+			leadLength,
+			pending: isPending ? { what: isTyping ? 'caption' : 'result', title } : undefined,
 			isAsked: hold !== undefined,
 			subject: subject && subjectIn(picture.cluster, subject),
 			command: latest && { ...latest, typed: Math.floor(latest.text.length * typedShare), above }

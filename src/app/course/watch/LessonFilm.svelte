@@ -24,7 +24,7 @@
 	let t = $derived(WATCH_TEXTS[settings.language]);
 	let { player, lesson, failure } = $derived(screening);
 	let hold = $derived(player?.hold);
-	let answers = $derived(player?.shot.answers ?? []);
+	let answers = $derived((!player?.scene.pending && player?.shot.answers) || []);
 	let [answer] = $derived(answers);
 	let height = $state(innerHeight);
 	/** The heights that the terminal needs for all its rows, and to stay below a question's choices, in px. */

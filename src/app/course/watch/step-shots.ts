@@ -23,16 +23,17 @@ export interface Studio {
 /** The time to look at a result, and at each line of its output, in real ms. */
 const LOOK_MS = 2200;
 const LINE_MS = 300;
-/** The time to compare a caption with its command, after reading it, in real ms. */
-const COMPARING_MS = 1200;
 /** The time before a question's hold begins, in real ms. */
 const ASKING_MS = 1000;
 /** The longest time for which a command's effects play, in real ms. */
-const MAX_RUN_MS = 4500;
+const MAX_RUN_MS = 4000;
 /** How long a shot goes on after its last change, so that visitors and timers show the result, in virtual ms. */
 const AFTERMATH_MS = 2000;
 /** Runs that are at least this much faster than real time say so. */
 const NOTABLE_SPEED = 1.5;
+
+/** Matches a caption's first sentence. Punctuation in code doesn't end it. */
+const FIRST_SENTENCE = /^(?:`[^`]*(?:`|$)|[^`])*?(?:[.?!](?= )|[。？！]|$)/;
 
 type Draft = Omit<Shot, 'chapter'>;
 
@@ -116,13 +117,17 @@ function runningShot(cue: Cue, told: Point | undefined, end: Point, step: Step, 
 	const picture = { from, to: end, ms: Math.min(MAX_RUN_MS, runMs(virtualMs)) };
 	const commands = [...(command.earlier ?? []), command];
 	const lines = commands.flatMap(({ output }) => output.at(-1)?.lines ?? []).length;
-	const playingMs = (isTyped ? typingMs(commands[0]!.text) : 0) + picture.ms + LOOK_MS + lines * LINE_MS;
+	const leadLength = FIRST_SENTENCE.exec(caption)![0].length;
+	const result = `${caption.slice(leadLength)} ${answers?.[0] ?? ''}`;
+	const afterRunMs = Math.max(LOOK_MS + lines * LINE_MS, readingMs(result));
+	const afterEnterMs = Math.max(picture.ms + afterRunMs, readingMs(caption.slice(0, leadLength) + result));
 	const isFast = virtualMs >= NOTABLE_WAIT_MS && virtualMs >= picture.ms * NOTABLE_SPEED;
 	return {
 		caption,
+		leadLength,
 		command,
 		diagram: view ?? diagramOf(step, last, lesson),
-		ms: Math.max(playingMs, readingMs(`${caption} ${answers?.[0] ?? ''}`) + COMPARING_MS),
+		ms: (isTyped ? typingMs(commands[0]!.text) : 0) + afterEnterMs,
 		picture,
 		...(answers && { answers }),
 		...(isFast && { skipped: CLUSTER_TEXTS[lesson.language].moments.spedUp(virtualMs) })

@@ -16,6 +16,9 @@ import type { Take } from './footage.ts';
 /** How long the swarm may go on working before `settle` gives up, in virtual ms. */
 const SETTLE_MS = 15_000;
 
+/** The time in which the trace reports a volume's new contents, in virtual ms. */
+const VOLUME_REPORT_MS = 250;
+
 /** Plays actions in a world's terminals, and keeps every event, each action's output, and its stories. */
 export class Camera {
 	/** The whole trace, including routine events such as heartbeats. */
@@ -54,6 +57,9 @@ export class Camera {
 		const output: Take['output'] = [];
 		this.machines.onScreen = (shown) => void output.push({ t: sim.now, text: shown });
 		const { result } = (yield* playActions([action], this.machines))[0]!;
+		// What a command has written into a volume would otherwise appear during the next one.
+		if ([...view.machines.values()].some(({ volumes }) => volumes.size > 0))
+			yield* this.machines.wait(VOLUME_REPORT_MS);
 		const events = this.events.slice(first);
 		// A typed fault's stories are about the fault, rather than about the command.
 		const event = events.find(({ type }) => type === 'fault') ?? events.find(({ type }) => type === 'command');

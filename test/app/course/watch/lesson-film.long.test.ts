@@ -66,6 +66,15 @@ it.each(ids)('the film of %s is short and lively, runs forwards, and shows what 
 		expect.soft(missing).toEqual([]);
 		expect.soft(reel.ms).toBeLessThanOrEqual(isWritten ? MAX_WRITTEN_MS : FILM_MS.most);
 		expect.soft(still).toBeLessThanOrEqual(15_000);
+		for (const [i, { picture, command, caption, diagram }] of film.shots.entries()) {
+			if (command?.isTyped) expect(reel.sceneAt(reel.starts[i]!).pending?.what, caption).toBe('caption');
+			expect(reel.sceneAt(reel.endOf(i)).pending, caption).toBeUndefined();
+			if (!isWritten || language !== 'en' || diagram !== 'raft' || 'story' in picture) continue;
+			const isShown = ({ seq, t }: { seq: number; t: number }): boolean =>
+				seq > picture.from.seq && seq <= picture.to.seq && t <= picture.to.t;
+			if (film.events.some((event) => event.type === 'raft.role' && event.role === 'leader' && isShown(event)))
+				expect.soft(caption, 'an election').toMatch(/elect|leader/);
+		}
 		const times = film.shots.flatMap((shot) => timesOf(shot, film));
 		expect(times).toEqual(times.toSorted((a, b) => a - b));
 
@@ -114,6 +123,19 @@ it('a lesson without captions tells each kind of story once', () => {
 	const told = new Set(shots.flatMap(({ picture }) => ('story' in picture ? picture.story : [])));
 	const kinds = [...told].map((index) => (stories[index] as { kind?: string }).kind);
 	expect(kinds).toEqual(['task', 'request', 'update', 'lost node']);
+});
+
+it('a caption says that the data was found once the picture shows it', () => {
+	const reel = new Reel(filmOf(lessonOf('ship-data')));
+	const shot = reel.film.shots.findIndex(({ caption }) => caption.includes('finds its data'));
+	const at = (position: number): unknown[] => {
+		const { cluster, pending } = reel.sceneAt(position);
+		return [cluster.machine('wrk1').volumes.get('shop_db-data')?.content, pending?.what];
+	};
+	const { caption, leadLength } = reel.film.shots[shot]!;
+	expect(caption.slice(0, leadLength)).toBe('`shop_db` gets a new task again.');
+	expect(at(reel.endOf(shot - 1))).toEqual([{ unit: 'posts', count: 1 }, undefined]);
+	expect(at(reel.starts[shot]! + 3000)).toEqual([{ unit: 'posts', count: 1 }, 'result']);
 });
 
 it("a challenge's film shows its cards, but not its solution", () => {
