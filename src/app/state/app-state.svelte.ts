@@ -186,6 +186,7 @@ export class AppState implements AppContext {
 
 	newSession(source: Source = createLiveSource()): Session {
 		const session = new Session(source, this.settings.screenOptions);
+		session.firstStep = () => this.stepRange?.first ?? 0;
 		this.sessions.add(session);
 		return session;
 	}

@@ -58,6 +58,8 @@ export class Facts {
 	 * number of the event that began the next step.
 	 */
 	readonly atStepEnds = new Map<number, Pick<ClusterView, 'rollouts' | 'journeys' | 'visitors'>>();
+	/** See `Session.firstStep`. */
+	firstStep = 0;
 	/** True if a non-routine event has arrived since the last redraw. */
 	private hasChanges = false;
 	private hasTraffic = false;
@@ -123,6 +125,7 @@ export class Facts {
 			this.latest.log.add(event);
 		}
 		if (lesson) this.presentLesson = lesson;
+		this.dropEarlierVisits();
 		if (events.length === 0) return;
 		this.hasChanges ||= !events.every(isNoise);
 		this.redraws.request(this.hasChanges);
@@ -156,8 +159,9 @@ export class Facts {
 	adopt({ t, seq = Infinity, view, lesson }: PastState): void {
 		const log = new EventLog(this.latest.log.events.filter((event) => event.t <= t && event.seq <= seq));
 		this.latest = { cluster: reviveView(view!), timeline: timelineAt(log.events, t), log };
-		this.publish('changes');
 		this.presentLesson = lesson;
+		this.dropEarlierVisits();
+		this.publish('changes');
 	}
 
 	reset(): void {
@@ -165,6 +169,13 @@ export class Facts {
 		this.atStepEnds.clear();
 		this.presentLesson = undefined;
 		this.lookAt(undefined);
+	}
+
+	/** Takes the visits of the steps that an embed hides out of the visitors' charts. */
+	private dropEarlierVisits(): void {
+		const { step, visitors } = this.latest.cluster;
+		if (this.firstStep === 0 || step.number !== this.firstStep + 1) return;
+		for (const site of visitors.values()) site.ticks = site.ticks.filter(({ n }) => n * site.tickMs >= step.at);
 	}
 
 	/** Reruns the components and effects that subscribed to `level` or to a more detailed `UpdateLevel`. */

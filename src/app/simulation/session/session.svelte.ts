@@ -136,6 +136,8 @@ export class Session {
 	actionCount = $state(0);
 	/** Called after a change that needs to be saved. */
 	onChange: () => void = () => {};
+	/** Returns the index of the first step that the learner can see. Only an embed hides earlier ones. */
+	firstStep: () => number = () => 0;
 	/** Called when `risk` may have changed. */
 	onRisk: () => void = () => {};
 	private pulse: WorkerHealth = 'answering';
@@ -268,8 +270,10 @@ export class Session {
 			return this.idle(recording);
 		}
 		this.onRisk();
+		const firstStep = (this.facts.firstStep = lesson ? this.firstStep() : 0);
 		const machines = await this.call('start', {
 			...this.initial,
+			...(firstStep > 0 && { firstStep }),
 			...(step !== undefined && { step }),
 			...pace,
 			maxEvents

@@ -133,6 +133,8 @@ export interface StartRequest {
 	lesson?: Lesson;
 	/** The index of the lesson step to start at. Earlier steps are autoplayed. */
 	step?: number;
+	/** The index of an embed's first step. The terminals show nothing from the steps before it. */
+	firstStep?: number;
 	playing: boolean;
 	speed: number;
 }

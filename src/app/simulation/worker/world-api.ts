@@ -56,6 +56,8 @@ export interface WorldApi {
 
 /** Creates the worlds and lesson runners for one session. The modules that they need to start are already loaded. */
 export interface WorldFactory {
+	/** See `StartRequest`. */
+	firstStep?: number;
 	/**
 	 * Creates a world with the recording's inputs scheduled.
 	 * @param recording overrides the session's recording. It must have the same seed and cluster.

@@ -12,7 +12,12 @@ import type { WorldFactory, WorldApi } from './world-api.ts';
 const PRELOAD_DELAY_MS = 3000;
 
 /** Loads the modules that a simulation needs to start, and returns a factory for its worlds and lesson runners. */
-export async function loadWorldFactory({ recording, lesson, step = 0 }: StartRequest): Promise<WorldFactory> {
+export async function loadWorldFactory({
+	recording,
+	lesson,
+	step = 0,
+	firstStep = 0
+}: StartRequest): Promise<WorldFactory> {
 	const { start, first, next, rest } = modulesOf(recording);
 	// Load all common modules up front for a replay, which would otherwise block on each of them in turn.
 	const hasPast = step > 0 || recording.inputs.length > 0 || lesson?.incident !== undefined;
@@ -34,6 +39,7 @@ export async function loadWorldFactory({ recording, lesson, step = 0 }: StartReq
 			.catch(() => {});
 	await Promise.all([needed, hasPast && explaining]);
 	return {
+		firstStep: lesson ? firstStep : 0,
 		world(other = recording) {
 			const world = createWorld(other);
 			if (!rest.every(({ isLoaded }) => isLoaded))

@@ -1,4 +1,5 @@
 import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
+import { lastSizeMark } from '../../../core/shell/terminal/size-mark.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { History } from './history.ts';
@@ -9,6 +10,12 @@ export interface WorldListener {
 	add(event: SeenEvent, pending?: string): void;
 	print(machine: string, text: string): void;
 	announce(input: Input): void;
+}
+
+/** Returns what's still true of a terminal's output: its prompt, or the line that says why it has none. */
+function lastLineOf(output: string): string {
+	const start = output.trimEnd().lastIndexOf('\n') + 1;
+	return lastSizeMark(output.slice(0, start)) + output.slice(start);
 }
 
 /** A simulated world, together with its lesson runner and its history. */
@@ -37,7 +44,21 @@ export class WorldInstance {
 		const { sim } = world;
 		if (hasHistory) this.history = new History(world.view);
 		const terminals = new Map<string, ReturnType<WorldApi['terminal']>>();
+		const { firstStep = 0 } = factory;
+		/** Each terminal's output until the first step that's shown. */
+		let held = firstStep > 0 ? new Map<string, string>() : undefined;
+		const print = (machine: string, text: string): void => {
+			if (held) return void held.set(machine, (held.get(machine) ?? '') + text);
+			this.history?.print(machine, sim.now, text);
+			this.listener?.print(machine, text);
+		};
+		const release = (): void => {
+			const outputs = held ?? [];
+			held = undefined;
+			for (const [machine, text] of outputs) print(machine, lastLineOf(text));
+		};
 		const handleEvent = (event: SeenEvent): void => {
+			if (event.type === 'lesson.step' && event.number > firstStep) release();
 			const isAction = event.type === 'command' || event.type === 'fault';
 			if (isAction && this.lesson?.isInHistory) event = { ...event, isHistory: true };
 			this.history?.add(event);
@@ -51,12 +72,13 @@ export class WorldInstance {
 		for (const { name } of world.machines) {
 			const terminal = world.terminal(name);
 			terminals.set(name, terminal);
-			terminal.onOutput((text) => {
-				this.history?.print(name, sim.now, text);
-				this.listener?.print(name, text);
-			});
+			terminal.onOutput((text) => print(name, text));
 		}
-		world.onInput((input) => this.listener?.announce(input));
+		world.onInput((input) => {
+			// A shared session can stop before that step.
+			if (input.type === 'key' || input.type === 'size') release();
+			this.listener?.announce(input);
+		});
 		this.lesson = factory.lesson(world, () => {
 			if (this.lesson) this.history?.recordLesson(sim.now, this.lesson.state);
 		});

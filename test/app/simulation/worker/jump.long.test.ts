@@ -9,6 +9,9 @@ import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { chosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
+import { Facts } from '../../../../src/app/simulation/session/facts.svelte.ts';
+import { visitorsStrips } from '../../../../src/core/view/requests/visitors.ts';
+import { Desk } from './desk.ts';
 
 const { files } = guidedLessons();
 
@@ -63,4 +66,21 @@ it('defers a fault that arrives during a jump until the jump has finished', asyn
 	void driver.start({ recording: lessonRecording(lesson), lesson, step: 2, playing: false, speed: 1 });
 	expect(await driver.fault('stop wrk1')).toEqual({});
 	expect(driver.recording().inputs).toEqual([...inputs, { t: end, type: 'fault', text: 'stop wrk1' }]);
+});
+
+it("an embedded step has nothing of the earlier steps in its terminals, or in its visitors' chart", async () => {
+	const lesson = courseLesson(files.find(({ id, language }) => id === 'swarm-managers' && language === 'en')!);
+	const step = lesson.steps.findIndex(({ id }) => id === 'survive');
+	const leftovers = async (firstStep: number): Promise<unknown> => {
+		const [desk, facts] = [new Desk(), new Facts()];
+		const recording = lessonRecording(lesson);
+		await desk.answer(desk.driver.start({ recording, lesson, step, firstStep, playing: false, speed: 1 }));
+		facts.firstStep = firstStep;
+		for (const message of desk.posted) if (message.type === 'frame') facts.apply(message.events, undefined);
+		expect(desk.output('mgr1')).toContain('root@mgr1');
+		const ticks = visitorsStrips(facts.cluster).flatMap((strip) => strip.ticks);
+		return [desk.output('mgr1').includes('no power'), ticks.some(({ failed }) => failed > 0)];
+	};
+	expect(await leftovers(0)).toEqual([true, true]);
+	expect(await leftovers(step)).toEqual([false, false]);
 });
