@@ -2,6 +2,7 @@
 	@component Copies a link that opens the current session on the full site. Only shown if the host page enables it.
 -->
 <script lang="ts">
+	import { isLocalAddress } from '../../classroom/homework-link.ts';
 	import { formatClock } from '../ui/widgets/clock.ts';
 	import { copyText } from '../ui/dom/copy-text.ts';
 	import Icon from '../ui/icons/Icon.svelte';
@@ -29,8 +30,9 @@
 		}
 		app.emit({ type: 'share', link });
 		const size = `${number.format(Math.ceil(link.length / 100) / 10)} kB`;
+		const warning = isLocalAddress(link) ? texts.unreachable(new URL(link).host) : '';
 		notices.note = (await copyText(link))
-			? { tone: 'plain', title: texts.copied(size, formatClock(moment.recording.end)), text: '' }
+			? { tone: 'plain', title: texts.copied(size, formatClock(moment.recording.end)), text: warning }
 			: { tone: 'bad', title: texts.notCopied, text: link };
 	}
 </script>

@@ -64,6 +64,8 @@ export const figure = {
 	embed: { element: 'Copy the embed code', frame: 'Copy it as a plain iframe' },
 	save: 'Save as a GIF, PNG or SVG…',
 	copied: "Copied. Paste it into your page's HTML.",
+	unreachable: (host: string): string =>
+		`Readers on the internet can't reach ${host}, so replace that address with your own copy's.`,
 	copyByHand: "Copy this into your page's HTML:",
 	failed: "Swarmlab couldn't play this figure. The problem isn't Swarm, or anything you did.",
 	didntWork: "That didn't work. Check your connection and try again.",

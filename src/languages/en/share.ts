@@ -24,6 +24,8 @@ export const share = {
 		hasValues: 'The code has your commands and files, including any passwords.',
 		example: 'See a blog post with Run buttons',
 		copied: 'Embed code copied.',
+		unreachable: (host: string): string =>
+			`Readers on the internet can't reach ${host}. Run "swarmlab site --posts" with your post's file, and use the script that it prints.`,
 		notCopied: "Your browser didn't copy it. Copy it from this field:"
 	},
 	note: 'Note (optional)',
@@ -31,6 +33,7 @@ export const share = {
 	linkHasValues: 'The link has your commands and files, including any passwords.',
 	about: (size: string, clock: string): string => `${size}, opens at ${clock}`,
 	copied: (size: string, clock: string): string => `Link copied (${size}). It opens at ${clock}.`,
+	unreachable: (host: string): string => `It only opens for people who can reach ${host}, so not on the internet.`,
 	notCopied: "Your browser doesn't let this page copy anything. Copy the link yourself:",
 	long: (most: string): string => `Some chat programs, such as Discord, only accept ${most} characters.`,
 	tooLong: (size: string, most: string): string =>

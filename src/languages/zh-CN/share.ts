@@ -25,6 +25,8 @@ export const share: ShareTexts = {
 		hasValues: '代码里有你的命令和文件，包括其中的密码。',
 		example: '查看能执行命令的博客示例',
 		copied: '嵌入代码已复制。',
+		unreachable: (host) =>
+			`互联网上的读者访问不到 ${host}。请对文章文件执行“swarmlab site --posts”，再换用它输出的脚本。`,
 		notCopied: '浏览器没有完成复制，可以从这里手动复制：'
 	},
 	note: '留言（可选）',
@@ -32,6 +34,7 @@ export const share: ShareTexts = {
 	linkHasValues: '链接里有你的命令和文件，包括其中的密码。',
 	about: (size, clock) => `${size}，打开后位于 ${clock}`,
 	copied: (size, clock) => `链接已复制（${size}），打开后位于 ${clock}。`,
+	unreachable: (host) => `能访问 ${host} 的人才能打开它，互联网上的读者打不开。`,
 	notCopied: '浏览器不允许本页面复制内容，可以手动复制这个链接：',
 	long: (most) => `有些聊天软件（例如 Discord）一条消息最多 ${most} 个字符。`,
 	tooLong: (size, most) =>

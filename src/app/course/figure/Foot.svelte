@@ -48,8 +48,11 @@
 		// them.
 		const extra = foot.offsetHeight - foot.querySelector('summary')!.offsetHeight;
 		const height = foot.closest('figure')!.offsetHeight - extra;
-		const code = SHARING.loaded!.figureCode({ name: name!, title, language, height })[kind];
-		notice = { text: (await copyText(code)) ? words.copied : words.copyByHand, code };
+		const { figureCode, isLocalAddress } = SHARING.loaded!;
+		const code = figureCode({ name: name!, title, language, height })[kind];
+		const site = new URL(document.baseURI);
+		const warning = isLocalAddress(site.href) ? ` ${words.unreachable(site.host)}` : '';
+		notice = { text: ((await copyText(code)) ? words.copied : words.copyByHand) + warning, code };
 	}
 
 	async function save(): Promise<void> {

@@ -5,6 +5,7 @@ import type { HashedRecording } from '../../simulation/worker/protocol.ts';
 import { packSession } from '../../work/links/link-data.ts';
 import { writeLink } from '../../work/links/link.ts';
 
+export { isLocalAddress } from '../../../classroom/homework-link.ts';
 export { figureCode } from '../../ui/pictures/figure-code.ts';
 export { savePicture } from '../../ui/pictures/save-picture.ts';
 

@@ -3,6 +3,7 @@
 	docs/embedding.md).
 -->
 <script lang="ts">
+	import { isLocalAddress } from '../../../classroom/homework-link.ts';
 	import { examplePostPage } from '../../../common/example-post.ts';
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -18,6 +19,7 @@
 	const lesson = router.route.page === 'lesson' ? lessonNav.lesson?.id : undefined;
 	const steps = lesson === undefined ? [] : lessonNav.lesson!.steps;
 	const stepCode = steps.length > 1 && stepEmbedCode(document.baseURI, lesson!, steps[lessonNav.step]!.id);
+	const site = new URL(document.baseURI);
 	let wholeCode = '';
 	/** The code that the reader has asked for. */
 	let code = $state('');
@@ -56,7 +58,10 @@
 >
 {#if hasSession}<p id={valuesId}>{t.hasValues}</p>{/if}
 {#if stepCode}<button class="row" onclick={() => void copy(stepCode)}><Icon name="copy" />{t.step}</button>{/if}
-<p role="status">{isCopied ? t.copied : isCopied === false ? t.notCopied : t.help}</p>
+<p role="status">
+	{isCopied ? t.copied : isCopied === false ? t.notCopied : t.help}
+	{#if isCopied !== undefined && isLocalAddress(site.href)}<strong>{t.unreachable(site.host)}</strong>{/if}
+</p>
 {#if isCopied === false}
 	<input readonly value={code} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
 {/if}
@@ -69,6 +74,11 @@
 	p {
 		padding: 0.25rem 0.625rem;
 		color: var(--ink-2);
+	}
+
+	strong {
+		display: block;
+		font-weight: 600;
 	}
 
 	input {

@@ -1,5 +1,6 @@
 <!-- @component The Share menu's row for copying a link to the current session. -->
 <script lang="ts">
+	import { isLocalAddress } from '../../../classroom/homework-link.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -103,7 +104,9 @@
 		{#if isCopied}<Icon name="check" size={14} />{t.copied(
 				size,
 				formatClock(at)
-			)}{:else if isCopied === false}{t.notCopied}{/if}
+			)}{:else if isCopied === false}{t.notCopied}{/if}{#if isCopied !== undefined && isLocalAddress(link)}<strong
+				>{t.unreachable(new URL(link).host)}</strong
+			>{/if}
 	</p>
 	{#if isCopied === false}
 		<input readonly value={link} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
@@ -137,6 +140,11 @@
 	p {
 		padding: 0.25rem 0.625rem;
 		color: var(--ink-2);
+	}
+
+	strong {
+		display: block;
+		font-weight: 600;
 	}
 
 	p:empty {
