@@ -10,9 +10,11 @@ import { UsageError } from './usage-error.ts';
 import { writeScormPackage } from './scorm.ts';
 import { scormContents } from './scorm-contents.ts';
 import { setUpPages } from './site-pages.ts';
+import type { PostCopyContents } from './site-posts.ts';
 import { COURSE } from '../site/built-page.ts';
 import { serveFolder, untilStopped } from '../site/file-server.ts';
 import type { ReadLesson } from '../site/lesson-files.ts';
+import { embeddedFiles } from '../site/post-copy/embedded-files.ts';
 import { postFiles } from '../site/post-copy/post-files.ts';
 import { writePostCopy } from '../site/post-copy/write-post-copy.ts';
 import { readLessons } from '../site/read-lessons.ts';
@@ -20,7 +22,10 @@ import { writeDrawnSite } from '../site/write-site.ts';
 
 export const SITE_OPTIONS: readonly OptionRow[] = [
 	{ name: 'out', value: 'DIR', text: 'folder for the site; files of the same name are replaced' },
-	{ name: 'posts', text: 'write only what runnable blog posts need: no lessons or figures, and a third of the size' },
+	{
+		name: 'posts',
+		text: 'write a small copy for a blog. Name your posts, and it has the lessons and figures that they embed'
+	},
 	{ name: 'course', text: "also include Swarmlab's own course, after your lessons" },
 	{
 		name: 'scorm',
@@ -45,12 +50,9 @@ export async function site(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, SITE_OPTIONS);
 	const out = options.has('out') ? options.text('out', '') : undefined;
 	if (options.has('posts')) {
-		const forLessons = ['course', 'scorm', 'pages'].filter((name) => options.has(name)).map((name) => `--${name}`);
-		const [extra] = [...forLessons, ...options.positionals];
+		const extra = ['course', 'scorm', 'pages'].find((name) => options.has(name));
 		if (extra !== undefined)
-			throw new UsageError(
-				`--posts writes a folder for your blog, with no lessons. Use it with --out DIR, and without ${extra}`
-			);
+			throw new UsageError(`--posts writes a folder for your blog. Use it with --out DIR, and without --${extra}`);
 		if (out === undefined && !options.has('serve'))
 			throw new UsageError('where should the copy go? Use --out DIR to write it, or --serve to look at it');
 	}
@@ -72,10 +74,13 @@ export async function site(argv: readonly string[]): Promise<number> {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-site-'));
 	try {
 		if (options.has('posts')) {
-			const files = postFiles(url);
+			// The posts' parser is only loaded here.
+			const { postCopyContents } = await import('./site-posts.ts');
+			const contents = postCopyContents(own, out);
+			const files = postFiles(await embeddedFiles(contents), url);
 			if (out !== undefined) {
 				writePostCopy(out, files);
-				process.stdout.write(howToRunPosts(out, files, url));
+				process.stdout.write(howToRunPosts(out, files, contents, url));
 			}
 			if (options.has('serve')) writePostCopy(folder, files);
 		} else await writeLessons(folder, own, options.has('course'), { out, url });
@@ -149,14 +154,26 @@ To give the post's own commands Run buttons, use <swarm-lab post></swarm-lab> as
 ${howToPin(site)}`;
 }
 
-function howToRunPosts(site: string, files: ReadonlyMap<string, string | Uint8Array>, url: string | undefined): string {
+function howToRunPosts(
+	site: string,
+	files: ReadonlyMap<string, string | Uint8Array>,
+	{ folders, figures, unreachable }: PostCopyContents,
+	url: string | undefined
+): string {
 	const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0);
 	const address = url ?? `/${encodeURIComponent(basename(resolve(site)))}/`;
-	return `Wrote Swarmlab for posts to ${site} (${files.size} files, ${(bytes / 1e6).toFixed(1)} MB).
-If your blog serves this folder at ${address}, paste this into your post:
-${scriptTag(address)}
-<swarm-lab post></swarm-lab>
-${url === undefined ? '' : howToPin(site)}`;
+	const embedded = [...folders.map((folder) => basename(folder)), ...figures.filter(Boolean)];
+	const wrote = `Wrote Swarmlab for posts to ${site} (${files.size} files, ${(bytes / 1e6).toFixed(1)} MB).`;
+	const served = `If your blog serves this folder at ${address}`;
+	const lines =
+		embedded.length > 0
+			? [wrote, `Your posts can embed: ${embedded.join(', ')}`, `${served}, they need this script:`, scriptTag(address)]
+			: [wrote, `${served}, paste this into your post:`, scriptTag(address), '<swarm-lab post></swarm-lab>'];
+	const warnings = unreachable.map(
+		(one) =>
+			`Warning: ${one.file} loads ${one.address}, which your readers can't reach. Use ${address} instead of ${new URL(one.address).href.replace(/embed(?:\.js|\.html|\/figures\/).*/, '')}`
+	);
+	return `${[...lines, ...warnings].join('\n')}\n${url === undefined ? '' : howToPin(site)}`;
 }
 
 const scriptTag = (url: string): string => `<script async src="${url.replace(/(?<!\/)\/*$/, '/')}embed.js"></script>`;

@@ -85,7 +85,7 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 }
 
 /**
- * Returns the previews of a copy for posts, by path. Lessons and figures get a message instead.
+ * Returns the previews of a copy for posts, by path. Lessons and figures that it lacks get a message.
  * @param live the built embed-live.html
  */
 export function postPreviews(live: string): [path: string, script: string][] {

@@ -1,15 +1,15 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { FIGURE_LIST, figureFrame, OTHER_FIGURE, type FigureList } from '../common/figure-frame.ts';
+import { FIGURE_LIST, figureFrame, OTHER_FIGURE } from '../common/figure-frame.ts';
 import { escapeText } from '../core/formats/html.ts';
 import { figuresOf } from '../core/lesson/figure/figure.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import type * as Words from '../languages/en/figure-frame.ts';
 import { LANGUAGES, type Language } from '../core/locale/languages.ts';
+import { figureListScript, readFigureList } from './figure-list.ts';
 import { figureHtml } from './stills/figure-html.ts';
 import { styleElement, type Rendered } from './stills/render-component.ts';
 
-const LIST_START = 'document.currentScript.figures=';
 const SHARED =
 	/<meta name="(?:viewport|color-scheme|referrer)"[^>]*>|<script type="module"(?! async)[^>]*><\/script>|<link rel="(?:modulepreload|stylesheet)"[^>]*>/g;
 /**
@@ -30,10 +30,7 @@ export async function writeFigureFrames(
 	lessons: readonly Lesson[]
 ): Promise<void> {
 	const index = readFileSync(join(site, 'index.html'), 'utf8');
-	const listFile = join(site, FIGURE_LIST);
-	const list = existsSync(listFile)
-		? (JSON.parse(readFileSync(listFile, 'utf8').slice(LIST_START.length)) as FigureList)
-		: {};
+	const list = readFigureList(site);
 	for (const language of LANGUAGES) {
 		const { figureFrame: t } = (await import(`../languages/${language}/figure-frame.ts`)) as typeof Words;
 		const write = (name: string, title: string, { html, styles }: Rendered): void => {
@@ -52,7 +49,7 @@ export async function writeFigureFrames(
 		const known = JSON.stringify(Object.keys(list).filter((name) => name !== OTHER_FIGURE));
 		write(OTHER_FIGURE, t.title, { html: `<div id="own" data-known="${escapeText(known)}"></div>`, styles: [] });
 	}
-	writeFileSync(listFile, `${LIST_START}${JSON.stringify(list)}\n`);
+	writeFileSync(join(site, FIGURE_LIST), figureListScript(list));
 }
 
 /** Returns each lesson in `language`, falling back to another language if it isn't translated. */

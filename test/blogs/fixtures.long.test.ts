@@ -54,6 +54,6 @@ it('the test blogs embed the lesson and the figures of the manual', () => {
 it('the guide has the lines of a recipe', () => {
 	const guide = readFileSync('docs/bloggers.md', 'utf8').replace(/^ +/gm, '');
 	const { html, labFolder } = readRecipe('Hugo', 'tag');
-	expect(guide).toContain(`swarmlab site --out ${labFolder}\n`);
+	expect(guide).toContain(`swarmlab site --posts my-post.md --out ${labFolder}\n`);
 	expect(guide).toContain(html);
 });

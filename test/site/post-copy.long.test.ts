@@ -1,8 +1,10 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { postCopyContents } from '../../src/cli/site-posts.ts';
 import { filesIn, readSite } from '../../src/site/file-list.ts';
+import { indexIn } from '../../src/site/page-index.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-posts-'));
@@ -61,7 +63,7 @@ it("has all the code of the simulation, the panes, the diagrams and a post's pan
 });
 
 it('says why it shows no lesson', () => {
-	expect(read('embed/_missing.js')).toMatch(/only runs posts.*只用于运行文章/);
+	expect(read('embed/_missing.js')).toMatch(/doesn't have the lesson.*没有收录课程/);
 	expect(read('embed-live.html')).not.toContain('first-swarm');
 });
 
@@ -75,6 +77,40 @@ it("removes an earlier copy's assets, and nothing else", async () => {
 	expect(names.map((name) => existsSync(join(out, name)))).toEqual([false, true, true]);
 });
 
+it('takes what a post embeds, stays under 10 MB, and keeps it for older posts', async () => {
+	const [out, post] = [join(root, 'puzzle'), join(root, 'post.md')];
+	const lab = '<swarm-lab lesson="swarm-mesh" step="firewall"></swarm-lab>';
+	const others = '<iframe src="/puzzle/embed/figures/quorum.html"></iframe>\n\n`<swarm-lab lesson="in-code">`';
+	writeFileSync(post, `<script async src="http://127.0.0.1:8000/embed.js"></script>${lab}\n\n${others}\n`);
+	const { stdout } = await swarmlab('site', '--posts', post, '--out', out);
+	expect(stdout).toContain('Your posts can embed: swarm-mesh, quorum\n');
+	expect(stdout).toContain("your readers can't reach. Use /puzzle/ instead of http://127.0.0.1:8000/\n");
+	const files = readSite(out);
+	const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
+	console.log(`With a lesson and a figure: ${bytes} bytes`);
+	expect(bytes).toBeLessThan(10e6);
+	const { lessons, course } = indexIn(readFileSync(join(out, 'embed-live.html'), 'utf8'));
+	const needed = [
+		course,
+		...Object.values(lessons[0]!.files),
+		'embed/swarm-mesh.js',
+		'embed/figures/quorum.zh-CN.html'
+	];
+	expect(needed.filter((name) => !files.has(name))).toEqual([]);
+	expect(files.has('embed/figures/election.html')).toBe(false);
+	expect(postCopyContents([], out)).toMatchObject({
+		folders: [resolve('lessons/swarm-mesh')],
+		figures: ['quorum', '']
+	});
+});
+
+it('names the post that embeds an unknown lesson', () => {
+	const post = join(root, 'own.html');
+	writeFileSync(post, '<swarm-lab lesson="mine"></swarm-lab>');
+	expect(() => postCopyContents([post], undefined)).toThrow(`${post} embeds the lesson mine`);
+	expect(() => postCopyContents(['../mine'], undefined)).toThrow("there's no post, folder or lesson");
+});
+
 it('leaves a full copy as it is', async () => {
 	const out = join(root, 'full');
 	await swarmlab('site', 'lessons/first-swarm', '--out', out);
@@ -85,7 +121,7 @@ it('leaves a full copy as it is', async () => {
 	expect(readFileSync(join(out, 'index.html'), 'utf8')).toBe(index);
 });
 
-it.each(['--course', '--pages', '--scorm first-swarm', 'lessons'])('refuses %s', async (other) => {
+it.each(['--course', '--pages', '--scorm first-swarm'])('refuses %s', async (other) => {
 	const words = other.split(' ');
 	const { code, stderr } = await swarmlab('site', '--posts', '--out', join(root, 'none'), ...words);
 	expect(code).toBe(2);

@@ -19,11 +19,18 @@ export function readPost(
 	file: string,
 	text: string
 ): { parts: PostPart[]; lacksTag: boolean; series: string | undefined } {
-	if (isPage(file, text)) return readBuiltPage(file, text);
-	const document = documentOf(file, markdownToHtml(text, /\.mdx$/i.test(file)));
+	const document = parsePost(file, text);
+	if (isPage(file, text)) return readBuiltPage(file, document);
 	// Don't require a `<swarm-lab>` tag in Markdown, because the blog's theme may add it.
 	return { parts: partsIn(document.body), lacksTag: false, series: seriesOf(starterIn(document))?.name };
 }
+
+/**
+ * Parses an HTML page, or the HTML that a Markdown file becomes.
+ * @throws InputError
+ */
+export const parsePost = (file: string, text: string): Document =>
+	documentOf(file, isPage(file, text) ? withSourceLines(text, 1) : markdownToHtml(text, /\.mdx$/i.test(file)));
 
 const starterIn = (document: Document): Element | null =>
 	document.querySelector('swarm-lab[post]') ??
@@ -37,8 +44,7 @@ function partsIn(root: Element): PostPart[] {
 	});
 }
 
-function readBuiltPage(file: string, html: string): ReturnType<typeof readPost> {
-	const document = documentOf(file, withSourceLines(html, 1));
+function readBuiltPage(file: string, document: Document): ReturnType<typeof readPost> {
 	const tag = document.querySelector('swarm-lab[post]');
 	const starter = starterIn(document);
 	const selector = starter?.getAttribute('post') ?? starter?.getAttribute('data-post') ?? '';

@@ -35,11 +35,11 @@ export const preview = {
 	closest: 'Open the closest match',
 	/** Texts for the copy that `swarmlab site --posts` writes. */
 	postCopy: {
-		noLesson: (name: string): string => `This copy of Swarmlab only runs posts, so it can't show the lesson "${name}".`,
-		noFigure: "This copy of Swarmlab only runs posts, so it can't show figures.",
+		noLesson: (name: string): string => `This copy of Swarmlab doesn't have the lesson "${name}".`,
+		noFigure: 'This copy of Swarmlab has no figures.',
 		more: 'How to add lessons and figures',
-		title: 'This copy runs the commands in blog posts',
-		text: 'It has no lessons or figures. If this is your blog, you can add them: run `swarmlab site` again, without `--posts`.',
+		title: 'This copy is for blog posts',
+		text: 'It only has the lessons and figures that were chosen for it. If this is your blog, you can add more: run `swarmlab site --posts` again, with the file of the post that embeds them.',
 		example: 'Try the example post',
 		licenses: 'Open-source licences'
 	},

@@ -31,11 +31,11 @@ export const preview: PreviewTexts = {
 	missing: (name) => `没有名为“${name}”的课程。`,
 	closest: '打开名称最接近的课程',
 	postCopy: {
-		noLesson: (name) => `这里的 Swarmlab 只用于运行文章里的命令，无法显示课程“${name}”。`,
-		noFigure: '这里的 Swarmlab 只用于运行文章里的命令，无法显示交互图。',
+		noLesson: (name) => `这里的 Swarmlab 没有收录课程“${name}”。`,
+		noFigure: '这里的 Swarmlab 没有收录交互图。',
 		more: '如何添加课程和交互图',
-		title: '这里的 Swarmlab 用于运行博客文章里的命令',
-		text: '它不含课程和交互图。如果你是博主，去掉 `--posts` 再执行一次 `swarmlab site`，就能把它们加上。',
+		title: '这里的 Swarmlab 专供博客文章使用',
+		text: '它只收录了选定的课程和交互图。如果你是博主，想再添加，就重新执行 `swarmlab site --posts`，并在后面写上嵌入它们的文章文件。',
 		example: '试试示例文章',
 		licenses: '开源许可'
 	},

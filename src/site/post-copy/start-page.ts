@@ -7,8 +7,9 @@ import { staticHead } from '../static-head.ts';
 /**
  * Returns the index.html of a copy for posts, which says in each language what the copy has.
  * @param example the built example post, whose styles it shares
+ * @param lessons the IDs of the copy's lessons
  */
-export function startPage(example: string): string {
+export function startPage(example: string, lessons: readonly string[]): string {
 	const sections = LANGUAGES.map((language) => {
 		const t = textsIn(language).preview.postCopy;
 		return `<section lang="${language}">
@@ -21,7 +22,7 @@ export function startPage(example: string): string {
 	const { title } = textsIn(language).preview.postCopy;
 	const pages = [{ language, page: 'index.html' }];
 	return `<!doctype html>
-<html lang="${language}">
+<html lang="${language}" data-lessons="${escapeText(lessons.join(' '))}">
 <head>
 ${staticHead(example, { title, summary: title, language, pages, script: 'post-copy.js' })}
 <meta name="robots" content="noindex" />

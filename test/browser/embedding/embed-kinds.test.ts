@@ -87,8 +87,8 @@ it(
 		const { stdout } = await swarmlab('site', '--posts', '--out', out, '--url', host.origin);
 		const others = '<swarm-lab lesson="first-swarm"></swarm-lab><swarm-lab figure="quorum"></swarm-lab>';
 		const page = await openPost(`${stdout.match(/^<.*/gm)!.join('')}<pre>$ docker node ls</pre>${others}`, host.origin);
-		await page.getByText('only runs posts, so it can\'t show the lesson "first-swarm"').waitFor();
-		await page.getByText("only runs posts, so it can't show figures").waitFor();
+		await page.getByText('doesn\'t have the lesson "first-swarm"').waitFor();
+		await page.getByText('This copy of Swarmlab has no figures').waitFor();
 
 		const missing: string[] = [];
 		page.context().on('response', (response) => {
