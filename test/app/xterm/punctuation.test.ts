@@ -74,13 +74,13 @@ test('each trap is explained in both languages', () => {
 	};
 	expect(told('docker service create ——name web “nginx”')).toEqual([
 		'This line contains Chinese punctuation. The shell needs -- and " instead of the full-width ——, “ and ” here.',
-		'这一行含有中文标点，需要把全角的 ——、“ 和 ” 换成半角的 -- 和 " 才能执行。'
+		'这一行含有中文标点。命令行不会把全角的 ——、“ 和 ” 当成半角的 -- 和 "。'
 	]);
 	expect(told('docker service update –publish-add 80:80 web')).toEqual([
 		'This line contains smart quotes or dashes. The shell needs -- instead of – here.',
-		'这一行含有特殊的引号或破折号，需要把 – 换成 -- 才能执行。'
+		'这一行含有特殊的引号或破折号。命令行不会把 – 当成 --。'
 	]);
-	expect(told('docker service scale web＝5')[1]).toBe('这一行含有中文标点，需要把全角的 ＝ 换成半角的 = 才能执行。');
+	expect(told('docker service scale web＝5')[1]).toBe('这一行含有中文标点。命令行不会把全角的 ＝ 当成半角的 =。');
 	expect(told('docker\u00a0ps\u200b')[0]).toBe("This line contains characters that the shell can't read.");
 	for (const wide of ['docker\u3000ps', 'ｄｏｃｋｅｒ ps']) expect(told(wide)[1]).toContain('全角');
 	console.log(`${TRAPS.length} traps`);

@@ -28,8 +28,8 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes'> = {
 		punctuation: (chinese, found, needs) => {
 			if (needs.length > 0)
 				return chinese
-					? `这一行含有中文标点，需要把全角的 ${list(found)} 换成半角的 ${list(needs)} 才能执行。`
-					: `这一行含有特殊的引号或破折号，需要把 ${list(found)} 换成 ${list(needs)} 才能执行。`;
+					? `这一行含有中文标点。命令行不会把全角的 ${list(found)} 当成半角的 ${list(needs)}。`
+					: `这一行含有特殊的引号或破折号。命令行不会把 ${list(found)} 当成 ${list(needs)}。`;
 			return chinese
 				? '这一行含有全角的空格、字母或数字，命令行只能识别半角字符。'
 				: '这一行含有命令行无法识别的字符。';
