@@ -32,6 +32,7 @@ const FORMS: readonly Form[] = [
 	{ naming: 'short', hasCounts: true, words: 'some', gap: 22 },
 	{ naming: 'short', hasCounts: true, words: 'none', gap: 16 },
 	{ naming: 'short', hasCounts: false, words: 'none', gap: 11 },
+	{ naming: 'short', hasCounts: false, words: 'none', gap: 7 },
 	{ naming: 'slot', hasCounts: true, words: 'none', gap: 16 },
 	{ naming: 'slot', hasCounts: false, words: 'none', gap: 11 },
 	{ naming: 'cell', hasCounts: false, words: 'none', gap: 9 }

@@ -64,9 +64,11 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 	const quiet = (text: string): Note => ({ text, font: sans(px), tone: 'quiet' });
 	const strong = (text: string, tone: Note['tone']): Note => ({ text, font: sans(px, 600), tone });
 	const code = (text: string): Note => ({ text, font: mono(px), tone: 'ink' });
-	const paragraph = (notes: readonly Note[], above = pad): Label[] => {
-		const lines = notes.flatMap((note) => linesIn(note.text, width, note.font).map((text) => ({ ...note, text })));
-		if (lines.length === 0 || y + above + lines.length * line > bottom) return [];
+	const linesOf = (notes: readonly Note[]): Note[] =>
+		notes.flatMap((note) => linesIn(note.text, width, note.font).map((text) => ({ ...note, text })));
+	const paragraph = (notes: readonly Note[], above = pad, below = 0): Label[] => {
+		const lines = linesOf(notes);
+		if (lines.length === 0 || y + above + lines.length * line + below > bottom) return [];
 		y += above;
 		return lines.map(({ text, font, tone }) => labelAt(text, x, (y += line) - line / 2, font, tone));
 	};
@@ -75,6 +77,25 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 		labels.push(...lines);
 		return lines.length;
 	};
+
+	// Machines with the same rules share a paragraph, so that none is left out for lack of room.
+	const rules = Object.entries(options.namesRules ? view.access : {}).map(([machine, { cards }]) => ({
+		machine,
+		notes: cards.flatMap((card) =>
+			rulesOf(card, texts).map((note) => ({
+				...note,
+				text: cards.length > 1 ? `${card.name} ${note.text}` : note.text
+			}))
+		)
+	}));
+	const groups = [...groupBy(rules, ({ notes }) => notes.map(({ text }) => text).join()).values()]
+		.filter(([first]) => first!.notes.length > 0)
+		.map((same) => [code(same.map(({ machine }) => machine).join(' ')), ...same[0]!.notes]);
+	// Hints send the learner to a blocked port, so it comes before the details of the outcome, unless that names it.
+	const namesBlock = !burst && flight?.failure && isBlocked(flight.path.at(-1)!);
+	const blocking = namesBlock ? [] : groups.filter((notes) => notes.some(({ tone }) => tone === 'bad'));
+	const blocks = blocking.flatMap(([names, ...notes]) => [names!, ...notes.filter(({ tone }) => tone === 'bad')]);
+	const forBlocks = blocks.length && 2 + linesOf(blocks).length * line;
 
 	let client: PlacedStop | undefined;
 	let outcome: Label[] = [];
@@ -119,7 +140,8 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 			[total, ...lines],
 			[failed > 0 ? strong(texts.burst.brief(failed, burst.results.length), 'bad') : total]
 		];
-		for (const notes of wordings) if (outcome.length === 0) outcome = paragraph(notes, pad / 2);
+		for (const below of [forBlocks, 0])
+			for (const notes of wordings) if (outcome.length === 0) outcome = paragraph(notes, pad / 2, below);
 	}
 	if (flight) {
 		const result = flight.failure
@@ -131,6 +153,7 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 					: strong(texts.answeredBy(flight.path.findLast(({ status }) => status > 0) ?? flight.path.at(-1)!), 'good');
 		if (outcome.length === 0) outcome = paragraph([result], pad / 2);
 	}
+	const hasBlocks = (flight ?? burst) !== undefined && write(blocks, 2) > 0;
 	if (flight ?? burst) {
 		if (options.age) write([quiet(options.age)], 0);
 		if (flight?.entry) write([quiet(texts.entries[flight.entry])], pad / 2);
@@ -154,20 +177,10 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 	if (options.namesGates && gate && !(flight && isBlocked(flight.path[0]!))) write([quiet(texts.access.gate(gate))]);
 	for (const key of firewallKeys(view, texts)) write([quiet(key)], pad / 2);
 
-	// Machines with the same rules share a paragraph, so that none is left out for lack of room.
-	const rules = Object.entries(options.namesRules ? view.access : {}).map(([machine, { cards }]) => ({
-		machine,
-		notes: cards.flatMap((card) =>
-			rulesOf(card, texts).map((note) => ({
-				...note,
-				text: cards.length > 1 ? `${card.name} ${note.text}` : note.text
-			}))
-		)
-	}));
-	const groups = [...groupBy(rules, ({ notes }) => notes.map(({ text }) => text).join()).values()]
-		.filter(([first]) => first!.notes.length > 0)
-		.map((same) => [code(same.map(({ machine }) => machine).join(' ')), ...same[0]!.notes]);
-	if (write(groups.flat()) === 0) for (const [names, first] of groups) write([names!, first!], 2);
+	const rest = groups
+		.map((notes) => notes.filter(({ tone }) => !hasBlocks || tone !== 'bad'))
+		.filter((notes) => notes.length > 1);
+	if (write(rest.flat()) === 0) for (const [names, first] of rest) write([names!, first!], 2);
 
 	const counts = stages.flatMap(({ stops }) => stops.map(({ count }) => count)).filter(Boolean);
 	const isTotal = !burst && (!flight || counts.length > 1 || counts[0] !== 1);

@@ -122,8 +122,14 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 				lines.some((line) => line.machine === machine) ||
 				messages.some(({ from, to }) => to.machine === machine && sideOf(from.machine) === sideOf(machine))
 		);
-	for (const remark of exchangeWidth > 0 && !still ? remarksOn(view, texts, isAsked) : [])
-		if (!isSaid(remark.machine)) labels.push(...remarkLabel(remark, frame, stretch));
+	// Rows that are too small for their roles still have to say who leads.
+	const remarks = [...remarksOn(view, texts, isAsked), ...(frame.head.hasSubtitle ? [] : rolesOf(view, texts))];
+	const remarked = new Set<string>();
+	for (const remark of exchangeWidth > 0 && !still ? remarks : []) {
+		const label = isSaid(remark.machine) || remarked.has(remark.machine) ? [] : remarkLabel(remark, frame, stretch);
+		if (label.length > 0) remarked.add(remark.machine);
+		labels.push(...label);
+	}
 	for (const { machine } of hasBeliefs ? view.managers : []) {
 		const row = rowOf(frame, machine);
 		const height = hasLog ? NOTE_LINE + 2 : (row?.height ?? 0);
@@ -207,6 +213,11 @@ function remarksOn(view: RaftViewModel, { raft: { exchange: t } }: ClusterTexts,
 		return isQuiet ? { machine, wordings: quorum.of === 1 ? t.single : t.quiet, tone: 'quiet' } : [];
 	});
 }
+
+const rolesOf = ({ managers }: RaftViewModel, { machine: t }: ClusterTexts): Remark[] =>
+	managers.flatMap(({ machine, mark }): Remark | [] =>
+		mark.leader && !mark.isStranded ? { machine, wordings: t.leader, tone: 'ink' } : []
+	);
 
 function remarkLabel({ machine, wordings, tone }: Remark, frame: Frame, { x, width }: Stretch): Label[] {
 	const row = rowOf(frame, machine);

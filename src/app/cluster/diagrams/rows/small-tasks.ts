@@ -99,7 +99,7 @@ function placeTasks(
 ): SmallTasks {
 	const result: SmallTasks = { width: 0, boxes: [], labels: [] };
 	if (room < CELL) return result;
-	const placed = rows.map(({ height }, i) => {
+	const placed = rows.map(({ height }, i): { lines: Chip[][]; line: number; more: string; isBelow?: true } => {
 		const tasks = all[i]!;
 		const linesOf = (line: number): number => Math.floor((height - 2 * insetIn(height) + GAP) / (line + GAP));
 		const chipsOf = (isNamed: (task: TaskMark) => boolean): Chip[] =>
@@ -122,18 +122,26 @@ function placeTasks(
 		);
 		if (lines.length > 0) return { lines, line: CELL, more: `+${tasks.length - lines.flat().length}` };
 		// A bare number beside a dead machine would read as tasks that are running.
-		const alive = tasks.filter(({ lost }) => lost === '' || lost === 'runs').length;
-		return { lines, line: CELL, more: alive > 0 ? `×${alive}` : '' };
+		const alive = tasks.filter(({ lost }) => lost === '' || lost === 'runs');
+		const more = alive.length > 0 ? `×${alive.length}` : '';
+		// One task's cell above the number shows what's counted.
+		const sample = height >= CELL + LABEL_LINE + 2 ? alive.slice(0, 1) : [];
+		return { lines: sample.map((task) => [{ task, width: CELL, isNamed: false }]), line: CELL, more, isBelow: true };
 	});
 	const moreWidth = (more: string): number => (more ? widthIn(more, COUNT) + GAP : 0);
-	const widest = max(placed, ({ lines, more }) => (max(lines, widthOf) ?? -GAP) + moreWidth(more)) ?? 0;
+	const widest =
+		max(
+			placed,
+			({ lines, more, isBelow }) => ((isBelow ? undefined : max(lines, widthOf)) ?? -GAP) + moreWidth(more)
+		) ?? 0;
 	if (widest <= 0) return result;
 	result.width = widest + PAD;
 
 	for (const [i, row] of rows.entries()) {
-		const { lines, line, more } = placed[i]!;
+		const { lines, line, more, isBelow } = placed[i]!;
+		const below = isBelow && lines.length > 0 ? LABEL_LINE : 0;
 		const left = row.x + row.width - result.width;
-		const top = row.y + (row.height - lines.length * (line + GAP) + GAP) / 2;
+		const top = row.y + (row.height - below - lines.length * (line + GAP) + GAP) / 2;
 		for (const [n, chips] of lines.entries()) {
 			let x = left;
 			for (const { task, width, isNamed } of chips) {
@@ -150,8 +158,9 @@ function placeTasks(
 				x += width + GAP;
 			}
 		}
-		const x = left + (max(lines, widthOf) ?? -GAP) + GAP;
-		if (more) result.labels.push(labelAt(more, x, row.y + row.height / 2, COUNT, 'quiet'));
+		const x = below ? left : left + (max(lines, widthOf) ?? -GAP) + GAP;
+		const y = below ? top + CELL + below / 2 + 1 : row.y + row.height / 2;
+		if (more) result.labels.push(labelAt(more, x, y, COUNT, 'quiet'));
 	}
 	return result;
 }
