@@ -149,13 +149,14 @@ describe('terminals', () => {
 describe('a phone', { tags: 'full' }, () => {
 	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 
-	it('explains a mark on a tap, and opens its menu as a bottom sheet on a long press', async () => {
+	it("opens a machine's menu as a bottom sheet on the first tap, or on a long press", async () => {
 		const page = await sandbox(phone);
 		await showPane(page, 'diagram');
 		const mark = page.locator('.focus [data-machine=wrk1][data-mark^=node]');
 		await mark.tap({ position: { x: 20, y: 20 } });
-		await expect.poll(() => page.locator('.explanation strong').textContent()).toContain('wrk1');
-		expect(await page.locator('[role=menu]').count()).toBe(0);
+		await page.getByRole('menuitem', { name: en.fault.terminal }).waitFor();
+		await page.keyboard.press('Escape');
+		await page.locator('[role=menu]').waitFor({ state: 'detached' });
 		const box = (await mark.boundingBox())!;
 		const touch = await page.context().newCDPSession(page);
 		const at = { x: box.x + 20, y: box.y + 20 };

@@ -6,12 +6,11 @@ const LONG_PRESS_MS = 500;
 const STRAY_PX = 6;
 
 /**
- * Svelte action that adds touch handling to a diagram's container. A tap focuses a `[data-machine]` element, which
- * shows its explanation. A long press or a second tap opens its menu. Tasks open their menu on the first tap, because
- * it includes the explanation.
+ * Svelte action that adds touch handling to a diagram's container. A long press on a `[data-machine]` element opens
+ * its menu, as a tap does.
  */
 export const longPress: Action<HTMLElement, (machine: string, mark: Element) => void> = (node, open) => {
-	let press: { mark: SVGElement; spoke: boolean; timer: ReturnType<typeof setTimeout> } | undefined;
+	let press: { timer: ReturnType<typeof setTimeout> } | undefined;
 	/**
 	 * True after a long press has opened the menu. The click that ends the press is then suppressed, so that it doesn't
 	 * close the menu.
@@ -33,7 +32,7 @@ export const longPress: Action<HTMLElement, (machine: string, mark: Element) => 
 			ignoreRelease();
 			open(mark.dataset['machine']!, mark);
 		}, LONG_PRESS_MS);
-		press = { mark, spoke: mark === document.activeElement, timer };
+		press = { timer };
 	}
 
 	function onpointermove({ movementX, movementY }: PointerEvent): void {
@@ -41,11 +40,9 @@ export const longPress: Action<HTMLElement, (machine: string, mark: Element) => 
 	}
 
 	function onclick(event: MouseEvent): void {
-		if (!press) return;
-		if (!swallow && (press.spoke || (event.target as Element).closest('button, [role=button], [data-task]'))) return;
+		if (!press || !swallow) return;
 		event.stopPropagation();
 		event.preventDefault();
-		if (!swallow) press.mark.focus();
 	}
 
 	/** Some browsers fire contextmenu on a long press. Suppress it, so that the menu doesn't open twice. */

@@ -1,8 +1,10 @@
 <!-- @component Draws the controls on the rows. Most only appear while their machine or service is pointed at. -->
 <script lang="ts">
+	import { MediaQuery } from 'svelte/reactivity';
 	import type { Move } from '../../../../core/view/move.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { ICONS } from '../../../ui/icons/icons.ts';
+	import type { Box } from '../layout/boxes.ts';
 	import { translate } from '../motion.ts';
 	import type { Frame } from '../rows/frame.ts';
 	import type { Control } from './controls.ts';
@@ -23,6 +25,16 @@
 	let { controls, frame, play, pointed, tip, texts }: Props = $props();
 	/** How far a control can be missed, in px. */
 	const REACH = 3;
+	/** The width of a power switch for a finger. It extends to the left, where no other control is. */
+	const FOR_FINGER = 44;
+	const isCoarse = new MediaQuery('(pointer: coarse)');
+
+	function hitOf({ move, width, height }: Control): Box {
+		const row = move.kind === 'power' && isCoarse.current && frame.columns === 1 ? frame.rows[0] : undefined;
+		if (!row) return { x: -REACH, y: -REACH, width: width + 2 * REACH, height: height + 2 * REACH };
+		const tall = Math.max(height + 2 * REACH, Math.min(FOR_FINGER, row.height));
+		return { x: width + REACH - FOR_FINGER, y: (height - tall) / 2, width: FOR_FINGER, height: tall };
+	}
 
 	function iconOf(move: Move): string | undefined {
 		if (move.kind === 'scale') return move.to > move.from ? ICONS.add : 'M3 8h10';
@@ -37,7 +49,8 @@
 	}
 </script>
 
-{#each controls as { key, move, owners, isAtRest, x, y, width, height } (key)}
+{#each controls as control (control.key)}
+	{@const { key, move, owners, isAtRest, x, y, width, height } = control}
 	{@const isPointed = pointed.control === key}
 	{@const icon = iconOf(move)}
 	{#if isPointed && !pointed.ran && move.kind === 'split'}<path
@@ -62,7 +75,7 @@
 		onclick={() => (pointed.isFirstTouch && play.preview) || press(key, move)}
 		onkeydown={pressKeys(() => press(key, move))}
 	>
-		<rect class="hit" x={-REACH} y={-REACH} width={width + 2 * REACH} height={height + 2 * REACH} rx="6" />
+		<rect class="hit" {...hitOf(control)} rx="6" />
 		{#if icon}
 			<rect class="face" {width} {height} rx={move.kind === 'scale' ? 4 : width / 2} />
 			<path class="icon" d={icon} transform="translate({width * 0.15} {height * 0.15}) scale({(width * 0.7) / 16})" />
