@@ -22,13 +22,27 @@ const FLAG_CHOICES: Record<string, readonly string[]> = {
 	'update-order': ['start-first', 'stop-first']
 };
 
-/**
- * Returns the sorted completions of `word`: commands, flags, flag values or object names.
- * @param words the preceding words, starting with the program name
- */
-export function* completeWord(
+/** Lists the names of all objects of a kind. */
+export type NameSource = (kind: CompletionKind) => Process<string[]>;
+
+/** Completes `word` with the names that an engine reports. */
+export function completeWord(
 	tree: CommandTree,
 	engine: EngineClient,
+	words: readonly string[],
+	word: string
+): Process<string[]> {
+	return completeFrom(tree, (kind) => askEngine(engine, kind), words, word);
+}
+
+/**
+ * Returns the sorted completions of `word`: commands, flags, flag values or object names. Recordings replay Tab, so a
+ * change to the result changes old sessions. New suggestions belong in `complete-by-touch.ts`.
+ * @param words the preceding words, starting with the program name
+ */
+export function* completeFrom(
+	tree: CommandTree,
+	names: NameSource,
 	words: readonly string[],
 	word: string
 ): Process<string[]> {
@@ -40,14 +54,14 @@ export function* completeWord(
 	} else {
 		const flags = command.flags.filter((flag) => !flag.leftOut);
 		const flag = flagExpectingValue(flags, words[words.length - 1] ?? '');
-		if (flag) candidates = yield* valuesOf(engine, command, flag);
+		if (flag) candidates = yield* valuesOf(names, command, flag);
 		else if (word.startsWith('-')) candidates = flagNames(flags);
-		else candidates = yield* argumentsOf(engine, command, given.slice(depth));
+		else candidates = yield* argumentsOf(names, command, given.slice(depth));
 	}
 	return [...new Set(candidates.filter((candidate) => candidate.startsWith(word)))].sort();
 }
 
-function withoutGlobalFlags(tree: CommandTree, words: readonly string[]): string[] {
+export function withoutGlobalFlags(tree: CommandTree, words: readonly string[]): string[] {
 	const rest = [...words];
 	while (rest[0]?.startsWith('-')) {
 		const flag = flagExpectingValue(tree.root.flags, rest.shift()!);
@@ -56,7 +70,10 @@ function withoutGlobalFlags(tree: CommandTree, words: readonly string[]): string
 	return rest;
 }
 
-function commandOf(tree: CommandTree, words: readonly string[]): { command: Command | undefined; depth: number } {
+export function commandOf(
+	tree: CommandTree,
+	words: readonly string[]
+): { command: Command | undefined; depth: number } {
 	for (const depth of [2, 1]) {
 		const path = words.slice(0, depth).join(' ');
 		const command = tree.commands.find(
@@ -90,7 +107,7 @@ function flagNames(flags: readonly Flag[]): string[] {
 }
 
 /** Returns the flag named by `word`, if that flag expects a value in the next word. */
-function flagExpectingValue(flags: readonly Flag[], word: string): Flag | undefined {
+export function flagExpectingValue(flags: readonly Flag[], word: string): Flag | undefined {
 	if (!word.startsWith('-') || word.includes('=')) return undefined;
 	const flag = word.startsWith('--')
 		? flags.find((candidate) => candidate.name === word.slice(2))
@@ -98,28 +115,28 @@ function flagExpectingValue(flags: readonly Flag[], word: string): Flag | undefi
 	return flag && flag.type !== 'bool' ? flag : undefined;
 }
 
-function* valuesOf(engine: EngineClient, command: Command, flag: Flag): Process<string[]> {
-	if (flag.type === 'network' || flag.name === 'network-rm') return yield* names(engine, 'network');
-	if (flag.type === 'secret' || flag.name === 'secret-rm') return yield* names(engine, 'secret');
-	if (flag.type === 'config' || flag.name === 'config-rm') return yield* names(engine, 'config');
-	if (flag.name === 'image') return yield* names(engine, 'image');
+function* valuesOf(names: NameSource, command: Command, flag: Flag): Process<string[]> {
+	if (flag.type === 'network' || flag.name === 'network-rm') return yield* names('network');
+	if (flag.type === 'secret' || flag.name === 'secret-rm') return yield* names('secret');
+	if (flag.type === 'config' || flag.name === 'config-rm') return yield* names('config');
+	if (flag.name === 'image') return yield* names('image');
 	if (flag.name === 'driver' && command.path === 'network create') return ['bridge', 'overlay'];
 	return [...(FLAG_CHOICES[flag.name] ?? [])];
 }
 
-function* argumentsOf(engine: EngineClient, command: Command, args: readonly string[]): Process<string[]> {
+function* argumentsOf(names: NameSource, command: Command, args: readonly string[]): Process<string[]> {
 	if (command.path === 'swarm join-token') return ['manager', 'worker'];
 	if (!command.completes) return [];
 	const plain = args.filter((arg) => !arg.startsWith('-'));
 	// Don't complete after the image or container name, because the remaining arguments are the container's command.
 	if (command.interspersed === false && plain.length > 0) return [];
-	const found = yield* names(engine, command.completes);
+	const found = yield* names(command.completes);
 	if (command.path === 'service scale') return found.map((name) => `${name}=`);
 	return found.filter((name) => !args.includes(name));
 }
 
-/** Lists the names of all objects of a kind. Returns an empty list if the request fails. */
-function* names(engine: EngineClient, kind: CompletionKind): Process<string[]> {
+/** Asks the engine for the names of all objects of a kind. Returns an empty list if the request fails. */
+function* askEngine(engine: EngineClient, kind: CompletionKind): Process<string[]> {
 	try {
 		switch (kind) {
 			case 'node':

@@ -1,5 +1,6 @@
 import type { Era } from '../era/era.ts';
 import { LazyModule } from '../sim/lazy.ts';
+import type { Process } from '../sim/process.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';
 import type { DockerOptions } from './connection.ts';
@@ -9,6 +10,7 @@ import type { ParsedCommand } from './parsed-command.ts';
 interface Client {
 	clientProgram: (options: DockerOptions) => Required<Program>;
 	parseCommand: (era: Era, words: readonly string[]) => ParsedCommand | undefined;
+	wholeTree: (era: Era) => Process<CommandTree>;
 }
 
 /** The client for Docker 1.13 and later (main.ts). It only includes the commands in first-commands.ts. */
@@ -29,6 +31,11 @@ const clientOf = (era: Era): LazyModule<Client> => (era.commandLine === 'mflag' 
 export function parseDockerCommand(era: Era, words: readonly string[]): ParsedCommand | undefined {
 	const client = clientOf(era);
 	return client.isLoaded ? client.loaded.parseCommand(era, words) : undefined;
+}
+
+/** Returns all commands of a version's client. */
+export function* dockerCommands(era: Era): Process<CommandTree> {
+	return yield* (yield* clientOf(era).load()).wholeTree(era);
 }
 
 /** Creates a machine's `docker` program. The client's code is loaded on first use. */

@@ -48,6 +48,8 @@ export function parseCommand(era: Era, words: readonly string[]): ParsedCommand 
 	return parseWithTree(treeOf(commands, era.id), era, words);
 }
 
+export const wholeTree = (era: Era): Process<CommandTree> => treeFor(era, []);
+
 /** Returns the smallest command tree that contains the requested command, to avoid loading all commands. */
 function* treeFor({ id }: Era, [group, verb]: readonly string[]): Process<CommandTree> {
 	const isMeant = ({ path }: { path: string }): boolean => path === `${group} ${verb}`;

@@ -35,11 +35,8 @@ export interface SessionOptions {
 	onShell?: (shell: ShellState) => void;
 }
 
-/** A shell's working directory and exported variables. */
-export interface ShellState {
-	readonly cwd: string;
-	readonly variables: { environment(): Map<string, string> };
-}
+/** A shell's working directory, variables, functions and aliases. */
+export type ShellState = Pick<Interpreter, 'machine' | 'cwd' | 'variables' | 'functions' | 'aliases'>;
 
 /**
  * Starts a login shell on a terminal, and restarts it whenever the user exits. The returned process runs until its

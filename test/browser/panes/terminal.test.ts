@@ -200,7 +200,7 @@ describe('typing', () => {
 	);
 });
 
-it("a phone's input box offers the shell's history and completion as editable text", async () => {
+it("a phone's input box offers completions and the learner's own commands as editable text", async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/before', PHONE);
 	await showPane(page, 'terminal');
 	const field = page.locator('.line textarea');
@@ -208,6 +208,12 @@ it("a phone's input box offers the shell's history and completion as editable te
 	const holds = (text: string) => expect.poll(() => field.inputValue()).toBe(text);
 	await prompted(page, 'pi6');
 	await field.fill('whoa');
+	await press('whoami');
+	await holds('whoami ');
+	await press(en.terminal.deleteWord);
+	await holds('');
+	await field.fill('whoa');
+	await press(en.terminal.signs);
 	await press('Tab');
 	await holds('whoami ');
 	await press(en.terminal.send);
@@ -222,7 +228,7 @@ it("a phone's input box offers the shell's history and completion as editable te
 	await press(en.terminal.earlier);
 	await holds('echo web=5');
 	await press(en.terminal.earlier);
-	await holds('whoami ');
+	await holds('whoami');
 	await press(en.terminal.later);
 	await holds('echo web=5');
 	await field.fill('echo web=6');

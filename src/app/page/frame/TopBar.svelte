@@ -141,6 +141,11 @@
 		background: var(--panel);
 	}
 
+	/* On a phone, the terminal needs the bar's height while the on-screen keyboard is up. */
+	:global([data-keyboard]) header:has(~ :global(main [data-front='terminal'] .input textarea:focus)) {
+		display: none;
+	}
+
 	/* The tools never shrink. In a narrow window, only the title does. */
 	.tools {
 		display: flex;

@@ -1,13 +1,16 @@
-<!-- @component The input area below the terminal on phones: extra keys, and a text field that works with IMEs. -->
+<!-- @component The input area below the terminal on phones: chips, and a text field that works with IMEs. -->
 <script lang="ts">
-	import { untrack } from 'svelte';
+	import { getAbortSignal, tick, untrack } from 'svelte';
+	import type { Chip } from '../../../core/world/chips.ts';
 	import { isComposing } from '../../ui/dom/keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { plainQuotes } from '../../xterm/punctuation.ts';
 	import { InputLine } from './input-line.svelte.ts';
-	import TerminalKeys from './TerminalKeys.svelte';
+	import Chips, { type ChipButton } from './Chips.svelte';
+	import { neighbourOf, ownCommands } from './own-history.ts';
+	import { DOWN, keepFocus, SIGNS, UP } from './extra-keys.ts';
 	import { tokenOffer } from './token-offer.ts';
 
 	let { session }: { session: Session } = $props();
@@ -37,35 +40,94 @@
 		return () => (terminals.field = undefined);
 	});
 
-	/** The extra keys appear with the keyboard. They stay until a click has ended, because its target would move. */
-	let hasKeys = $state(false);
-	function hideKeys({ target }: MouseEvent): void {
-		if (document.activeElement !== field && !(target as Element).closest('.input')) hasKeys = false;
+	/** True if a program reads the input, or the shell waits for the rest of a command. */
+	let isForProgram = $derived(terminals.reader(machine) !== undefined || atPrompt?.isCommand === false);
+	let isRunning = $derived(terminals.running(machine) !== undefined);
+	const historyOf = (name?: string): string[] =>
+		ownCommands(session.facts.cluster.commands, terminals.fromButtons, name);
+
+	/** The length of the text after the caret. Without the focus, chips add to the end of the line. */
+	let tail = $state(0);
+	let before = $derived(line.text.slice(0, Math.max(0, line.text.length - tail)));
+	function followCaret(): void {
+		tail = field?.matches(':focus') ? field.value.length - field.selectionEnd : 0;
 	}
 
-	const UP = '\x1b[A';
-	const DOWN = '\x1b[B';
-
-	function press(sent: string): void {
-		if (sent === '\x03') line.end(sent);
-		else if (['\t', UP, DOWN].includes(sent)) line.edit(sent);
-		else put(sent);
+	/** Replaces the text before the caret, without opening or closing the keyboard. */
+	function setBefore(text: string): void {
+		line.text = text + line.text.slice(before.length);
+		terminals.checkPunctuation(machine, line.text);
+		void tick().then(() => {
+			if (field?.matches(':focus')) field.setSelectionRange(text.length, text.length);
+			if (field && tail === 0) field.scrollTop = field.scrollHeight;
+		});
 	}
 
-	function put(sign: string): void {
-		const { text } = line;
-		const at = field.selectionStart ?? text.length;
-		line.text = text.slice(0, at) + sign + text.slice(field.selectionEnd ?? at);
-		field.focus();
-		requestAnimationFrame(() => field?.setSelectionRange(at + 1, at + 1));
+	/** The worker's last answer. It has no words if there's no simulation to ask, as with a real swarm. */
+	let answer = $state.raw<{ line: string; words?: Chip[] }>({ line: '', words: [] });
+	/** Changes with whatever the words are made from, but not with every heartbeat. */
+	let clusterStamp = $derived.by(() => {
+		const { cluster } = session.facts;
+		return `${cluster.bestStore()?.index} ${cluster.commands.length} ${cluster.machines.get(machine)?.power}`;
+	});
+	$effect(() => {
+		void [clusterStamp, isRunning];
+		if (session.phase !== 'live' || session.stopped || isForProgram) return;
+		const request = { machine, line: before, earlier: untrack(historyOf) };
+		const signal = getAbortSignal();
+		void session
+			.call('chips', request)
+			.catch(() => undefined)
+			.then((words) => signal.aborted || (answer = { line: request.line, ...(words && { words }) }));
+	});
+
+	let showsSigns = $state(false);
+	const put = (text: string): ChipButton => ({ label: text, press: () => setBefore(before + text) });
+	let space = $derived({ ...put(' '), label: t.space, isOffer: true });
+	let chips = $derived.by((): ChipButton[] => {
+		const token = offer ? [{ label: offer.label, isOffer: true, press: insertToken }] : [];
+		const later = { label: '↓', name: t.later, press: () => recall(1) };
+		const keys = [
+			{ label: 'Tab', press: () => line.edit('\t') },
+			{ label: '^C', press: () => line.end('\x03') }
+		];
+		const signs = [...SIGNS, ...'.0123456789'].map(put);
+		if (showsSigns) return [...signs, space, ...keys];
+		if (isForProgram || !answer.words) return [...token, ...keys, later, put('y'), put('n'), ...signs, space];
+		const words = answer.words.map(({ label, line: text }) => ({ label, press: () => setBefore(text) }));
+		const isRecalled = recalled !== '' && recalled === line.text;
+		const isInWord = /\S$/.test(answer.line) && !isRecalled;
+		// A space would only be in the way where a value has to follow.
+		const next = isInWord && !/[=,:/]$/.test(answer.line) ? [space] : [];
+		const rest = [...(isRecalled ? [later, space] : next), ...words];
+		return /^$|token\W+$/.test(before) ? [...token, ...rest] : [...rest, ...token];
+	});
+
+	let recalled = $state('');
+	/**
+	 * Shows an earlier or later command. The shell's own history also has what the diagram's buttons have typed, and
+	 * recordings rely on that, so the command is inserted as text.
+	 */
+	function recall(step: -1 | 1): void {
+		const history = historyOf(machine);
+		if (isForProgram || history.length === 0) return line.edit(step < 0 ? UP : DOWN);
+		tail = 0;
+		recalled = neighbourOf(history, line.text, step);
+		setBefore(recalled);
+	}
+
+	function run(): void {
+		terminals.fromButtons.delete(line.text.trim());
+		showsSigns = false;
+		line.end('\r');
 	}
 
 	function insertToken(): void {
-		if (offer) line.text = line.text === '' ? offer.token.text : line.text + offer.token.token;
-		field.focus();
+		if (offer) setBefore(before === '' ? offer.token.text : `${before}${offer.token.token} `);
 	}
 
 	function typed(isUnfinished: boolean): void {
+		followCaret();
 		terminals.screens.showCursor(machine);
 		if (isUnfinished) return;
 		// Undo the smart quotes and dashes that phones substitute during typing.
@@ -76,8 +138,8 @@
 	function key(event: KeyboardEvent): void {
 		// During IME composition, Enter and the arrow keys control the candidate list.
 		if (isComposing(event)) return;
-		if (event.key === 'Enter') line.end('\r');
-		else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') line.edit(event.key === 'ArrowUp' ? UP : DOWN);
+		if (event.key === 'Enter') run();
+		else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') recall(event.key === 'ArrowUp' ? -1 : 1);
 		else return;
 		event.preventDefault();
 	}
@@ -86,16 +148,16 @@
 	function sendOnLineBreak(event: InputEvent): void {
 		if (event.inputType !== 'insertLineBreak') return;
 		event.preventDefault();
-		line.end('\r');
+		run();
 	}
 </script>
 
-<svelte:document onclick={hideKeys} />
+<svelte:document onselectionchange={followCaret} />
 
 <div class="input">
-	{#if offer}<button class="button small token" onclick={insertToken}>{offer.label}</button>{/if}
-	{#if hasKeys}<TerminalKeys onkey={press} />{/if}
+	<Chips {chips} line={answer.line} bind:showsSigns ondelete={() => setBefore(before.replace(/\S*\s*$/, ''))} />
 	<div class="line">
+		<button class="button" aria-label={t.earlier} onmousedown={keepFocus} onclick={() => recall(-1)}>↑</button>
 		<div class="field" data-text={line.text}>
 			<textarea
 				rows="1"
@@ -104,7 +166,7 @@
 				bind:this={field}
 				bind:value={line.text}
 				onkeydown={key}
-				onfocus={() => (hasKeys = true)}
+				onblur={() => (tail = 0)}
 				oninput={(event) => typed(event instanceof InputEvent && event.isComposing)}
 				oncompositionend={() => typed(false)}
 				aria-label={t.input(machine)}
@@ -114,12 +176,10 @@
 				spellcheck="false"
 				enterkeyhint="send"></textarea>
 		</div>
-		{#if !hasKeys && terminals.running(machine)}
+		{#if isRunning}
 			<button class="button" onclick={() => line.end('\x03')}>^C</button>
 		{/if}
-		<button class="button primary" aria-label={t.send} onclick={() => line.end('\r')}
-			><Icon name="chevron-right" /></button
-		>
+		<button class="button primary" aria-label={t.send} onclick={run}><Icon name="chevron-right" /></button>
 	</div>
 </div>
 
@@ -131,7 +191,7 @@
 
 	.line {
 		display: grid;
-		grid-template-columns: minmax(0, 1fr);
+		grid-template-columns: 2.75rem minmax(0, 1fr);
 		grid-auto-columns: 2.75rem;
 		grid-auto-flow: column;
 		gap: 0.375rem;
@@ -152,11 +212,11 @@
 		overflow-wrap: anywhere;
 	}
 
-	/* An invisible copy of the text gives the field its height, up to four lines. */
+	/* An invisible copy of the text gives the field its height, up to a tenth of the screen. */
 	.field::after {
 		content: attr(data-text) ' ';
 		display: block;
-		max-height: min(104px, 20vh);
+		max-height: min(104px, 10vh);
 		min-height: 44px;
 		overflow: hidden;
 		visibility: hidden;
@@ -176,10 +236,6 @@
 	textarea::placeholder {
 		color: var(--ink-3);
 		white-space: nowrap;
-	}
-
-	.token {
-		margin: 0.25rem 0.5rem;
 	}
 
 	.line .button {

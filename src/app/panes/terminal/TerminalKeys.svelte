@@ -1,6 +1,7 @@
-<!-- @component The keys that a shell needs and that an on-screen keyboard lacks or hides. -->
+<!-- @component A tablet's row of the keys that a shell needs and that an on-screen keyboard lacks or hides. -->
 <script lang="ts">
 	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { DOWN, keepFocus, SIGNS, UP } from './extra-keys.ts';
 
 	/** `onkey` gets the characters that the key sends to a terminal. */
 	let { onkey }: { onkey: (sent: string) => void } = $props();
@@ -8,14 +9,11 @@
 	let t = $derived(settings.t.terminal);
 	let keys = $derived<{ label: string; name?: string; sent: string }[]>([
 		{ label: 'Tab', sent: '\t' },
-		{ label: '↑', name: t.earlier, sent: '\x1b[A' },
-		{ label: '↓', name: t.later, sent: '\x1b[B' },
+		{ label: '↑', name: t.earlier, sent: UP },
+		{ label: '↓', name: t.later, sent: DOWN },
 		{ label: '^C', sent: '\x03' },
-		...['-', '=', '/', ':', '|'].map((sign) => ({ label: sign, sent: sign }))
+		...SIGNS.map((sign) => ({ label: sign, sent: sign }))
 	]);
-
-	/** Stops a key's button from taking the focus, which would close the on-screen keyboard. */
-	const keepFocus = (event: MouseEvent): void => event.preventDefault();
 </script>
 
 <div class="keys">

@@ -213,6 +213,11 @@
 		padding: 0;
 	}
 
+	/* Above the on-screen keyboard, the output needs the tabs' height. The prompt names the machine. */
+	:global([data-keyboard]) .touch:has(:global(.input textarea:focus)) .bar {
+		display: none;
+	}
+
 	.bar :global(.frame) {
 		flex: none;
 		align-items: center;

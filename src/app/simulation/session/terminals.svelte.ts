@@ -53,6 +53,8 @@ export class Terminals {
 	onReplace: (() => void) | undefined;
 	/** The text field that takes the terminal's input on phones. */
 	field: HTMLElement | undefined;
+	/** The commands that buttons have typed, such as the diagram's. The phone's history leaves them out. */
+	readonly fromButtons = new Set<string>();
 	/** Called with new output that completes a line. */
 	onLines: ((machine: string, text: string) => void) | undefined;
 	/** The line being edited at each machine's prompt. */

@@ -10,6 +10,7 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { TrialList } from '../../../core/lesson/report/trial.ts';
 import { TEST_MARKS } from '../../../core/lesson/run/test-marks.ts';
 import type { TestFailure } from '../../../core/lesson/run/test-step.ts';
+import type { Chip, ChipRequest } from '../../../core/world/chips.ts';
 import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { HOME, type FileLocation } from '../../../core/world/file-inputs.ts';
@@ -247,6 +248,14 @@ export class Driver {
 	/** Returns true if a machine's terminal is waiting for a command. Commands started with `run` are ignored. */
 	isAtPrompt(machine: string): boolean {
 		return this.pacer.requireWorld().disk(machine).isAtPrompt;
+	}
+
+	/** Returns the words that can continue a command line. Like the other reads, this leaves the world as it is. */
+	async chips(request: ChipRequest): Promise<Chip[]> {
+		const { loadChips } = await withRetry(() => import('./load-chips.ts'));
+		while (this.pacer.opening) await this.pacer.opening;
+		const { inside } = this.pacer.requireWorld();
+		return inside ? loadChips(inside, request) : [];
 	}
 
 	/** Returns the result of the last finished `swarmlab drill` command. */

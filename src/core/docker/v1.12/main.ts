@@ -5,6 +5,7 @@ import type { Command } from '../command.ts';
 import { ROOT } from '../commands/root.ts';
 import { completeWord } from '../complete.ts';
 import { FlagError, parseFlags, type ParsedArguments } from '../flags.ts';
+import type { CommandTree } from '../help.ts';
 import { openContext, type DockerOptions } from '../connection.ts';
 import { EngineClient } from '../engine-client.ts';
 import type { Process } from '../../sim/process.ts';
@@ -28,7 +29,7 @@ export function clientProgram(options: DockerOptions): Required<Program> {
 		run: (sys) => runWithLatency(runMflagClient, options, sys),
 		*complete(_machine, words, word) {
 			const { era, handler } = options;
-			const tree = oldTree(era.id, yield* loadModernCommands());
+			const tree = yield* wholeTree(era);
 			return yield* completeWord(tree, new EngineClient(handler, era, LOCAL_HOST), words, word);
 		}
 	};
@@ -38,6 +39,10 @@ export function clientProgram(options: DockerOptions): Required<Program> {
 export function parseCommand(era: Era, words: readonly string[]): ParsedCommand | undefined {
 	const modern = allCommands.isLoaded ? allCommands.loaded.COMMAND_TREE.commands : undefined;
 	return parseWithTree(oldTree(era.id, modern), era, words);
+}
+
+export function* wholeTree(era: Era): Process<CommandTree> {
+	return oldTree(era.id, yield* loadModernCommands());
 }
 
 function* loadModernCommands(): Process<readonly Command[]> {

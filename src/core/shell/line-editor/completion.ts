@@ -1,12 +1,12 @@
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { builtins, KEYWORDS } from '../builtins/table.ts';
-import type { Interpreter } from '../interpreter/interpreter.ts';
+import type { ShellState } from '../shell.ts';
 import type { Completion } from './line-editor.ts';
 import { unlessFileError } from '../../sim/fs/files.ts';
 
 /** Returns the tab completions at the cursor: commands, files, variables, or candidates supplied by the program. */
-export function* complete(shell: Interpreter, line: string, cursor: number): Process<Completion> {
+export function* complete(shell: ShellState, line: string, cursor: number): Process<Completion> {
 	const { words, word, start, isRedirect } = splitCommand(line.slice(0, cursor));
 	const variable = /\$(\{?)(\w*)$/.exec(word);
 	if (variable) {
@@ -33,13 +33,13 @@ function plain(start: number, candidates: string[]): Completion {
 }
 
 /** Strips a leading `sudo` from the command and expands its alias, if any. */
-function actualWords(shell: Interpreter, words: readonly string[]): string[] {
+export function actualWords(shell: ShellState, words: readonly string[]): string[] {
 	const [name, ...rest] = words[0] === 'sudo' ? words.slice(1) : words;
 	const alias = name === undefined ? undefined : shell.aliases.get(name);
 	return [...(alias === undefined ? (name === undefined ? [] : [name]) : alias.trim().split(/\s+/)), ...rest];
 }
 
-function commands(shell: Interpreter, prefix: string): string[] {
+function commands(shell: ShellState, prefix: string): string[] {
 	const names = [
 		...shell.machine.programNames(),
 		...builtins.keys(),
@@ -51,7 +51,7 @@ function commands(shell: Interpreter, prefix: string): string[] {
 }
 
 function files(
-	shell: Interpreter,
+	shell: ShellState,
 	word: string,
 	start: number,
 	onlyDirectories: boolean,
@@ -83,7 +83,7 @@ function files(
 	return { start, candidates, labels: marked };
 }
 
-function kindAt(shell: Interpreter, path: string): string | undefined {
+function kindAt(shell: ShellState, path: string): string | undefined {
 	return unlessFileError(() => shell.machine.files.stat(path).kind);
 }
 
@@ -97,10 +97,13 @@ interface PartialCommand {
 	word: string;
 	start: number;
 	isRedirect: boolean;
+	/** The words of each simple command before this one. */
+	earlier: string[][];
 }
 
 /** Splits the last simple command in `text` into words. */
-function splitCommand(text: string): PartialCommand {
+export function splitCommand(text: string): PartialCommand {
+	const earlier: string[][] = [];
 	let words: string[] = [];
 	let word = '';
 	let start = 0;
@@ -138,6 +141,7 @@ function splitCommand(text: string): PartialCommand {
 		} else if (c === ' ' || c === '\t') end();
 		else if (';|&(\n`'.includes(c) || (c === '{' && !inWord)) {
 			end();
+			if (words.length > 0) earlier.push(words);
 			words = [];
 			isRedirect = false;
 		} else if (c === ')') end();
@@ -155,7 +159,7 @@ function splitCommand(text: string): PartialCommand {
 			if (word.endsWith('$(')) words = [];
 		}
 	}
-	return { words, word: inWord ? word : '', start: inWord ? start : text.length, isRedirect };
+	return { words, word: inWord ? word : '', start: inWord ? start : text.length, isRedirect, earlier };
 }
 
 /** Words after which a command may begin. */

@@ -16,6 +16,10 @@ export const terminal = {
 		send: 'Run',
 		earlier: 'Previous command',
 		later: 'Next command',
+		chips: 'What can come next',
+		signs: 'Digits and signs',
+		space: 'Space',
+		deleteWord: 'Delete a word',
 		menu: 'Terminal menu',
 		editorWidth: 'Editor width',
 		/** Labels of the buttons that scroll to hidden output. */

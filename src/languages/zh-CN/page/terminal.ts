@@ -16,6 +16,10 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes'> = {
 		send: '运行',
 		earlier: '上一条命令',
 		later: '下一条命令',
+		chips: '可以接着输入的内容',
+		signs: '数字和符号',
+		space: '空格',
+		deleteWord: '删除一个词',
 		menu: '终端菜单',
 		editorWidth: '编辑器宽度',
 		beyond: {

@@ -171,7 +171,7 @@
 		border-top: 1px solid var(--line-2);
 	}
 
-	/* The row of extra keys would leave no room for the output. */
+	/* The chips would leave no room for the output. */
 	.small :global(.keys) {
 		display: none;
 	}
