@@ -51,7 +51,7 @@ export function* chipsFor(world: World, { machine: name, line, earlier }: ChipRe
 	let choices: string[];
 	if (isRedirect) choices = yield* byTab();
 	else if (actual.length === 0) {
-		const usual = /\|\s*\S*$/.test(line)
+		const usual = line.slice(0, start).trimEnd().endsWith('|')
 			? FILTERS
 			: [...FIRST_WORDS, ...history.flatMap(([one]) => one ?? []), ...OTHER_PROGRAMS];
 		const exists = (words: string): boolean => words === 'cd' || machine.programNames().includes(words.split(' ')[0]!);
@@ -124,7 +124,7 @@ function surroundingsOf(view: ClusterView, { hostname }: Machine, earlier: Surro
 			service: services.map(({ name }) => name),
 			container: containers.map(({ name }) => name),
 			network: [...(store?.networks.values() ?? [])].map(({ name }) => name),
-			image: [...services, ...containers].map(({ image }) => image.replace(/(:latest)?(@.*)?$/, '')),
+			image: [...services, ...containers].map(({ image }) => image.split('@')[0]!.replace(/:latest$/, '')),
 			secret: [...(store?.secrets.values() ?? [])],
 			config: [...(store?.configs.values() ?? [])],
 			volume: [...own.volumes.keys()].filter((name) => !name.startsWith('/'))

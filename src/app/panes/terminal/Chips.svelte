@@ -131,7 +131,7 @@
 			height: 6.5rem;
 
 			&.signs {
-				height: 8.375rem;
+				height: 9rem;
 			}
 
 			.chips {
@@ -146,6 +146,7 @@
 		}
 	}
 
+	.keys:not(.tall) .side .delete,
 	:global([data-keyboard]) .side .delete {
 		display: none;
 	}

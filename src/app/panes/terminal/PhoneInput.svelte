@@ -116,6 +116,10 @@
 		setBefore(recalled);
 	}
 
+	function deleteWord(): void {
+		setBefore(before.slice(0, before.trimEnd().lastIndexOf(' ') + 1));
+	}
+
 	function run(): void {
 		terminals.fromButtons.delete(line.text.trim());
 		showsSigns = false;
@@ -155,7 +159,7 @@
 <svelte:document onselectionchange={followCaret} />
 
 <div class="input">
-	<Chips {chips} line={answer.line} bind:showsSigns ondelete={() => setBefore(before.replace(/\S*\s*$/, ''))} />
+	<Chips {chips} line={answer.line} bind:showsSigns ondelete={deleteWord} />
 	<div class="line">
 		<button class="button" aria-label={t.earlier} onmousedown={keepFocus} onclick={() => recall(-1)}>↑</button>
 		<div class="field" data-text={line.text}>
