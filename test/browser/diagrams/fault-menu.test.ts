@@ -90,7 +90,7 @@ describe('with the keyboard alone', () => {
 			[[t.others, t.more, t.registryOff], 'registry off']
 		];
 		for (const [rows, fault, hasDialog] of ways) {
-			await chooseByKeys(page, worker, ['ArrowDown', 'ArrowDown', 'ArrowRight'], rows);
+			await chooseByKeys(page, worker, ['ArrowDown'], rows);
 			if (hasDialog) {
 				await page.waitForSelector('dialog[open] input:focus');
 				await page.keyboard.press('Enter');

@@ -207,8 +207,18 @@ describe('without a mouse', () => {
 		await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });
 		for (const once of ['Swarm initialized', 'HOSTNAME', en.goals.stepDone])
 			expect((await heard()).split(once), once).toHaveLength(2);
+		await expect.poll(heard).toContain('mgr1 created a new swarm');
 		await page.keyboard.press('Alt+PageDown');
 		await page.locator('#lesson h1:focus', { hasText: 'Add two machines' }).waitFor();
+		for (const [key, focused] of [
+			['Alt+j', '#diagram .node[data-machine=mgr1]'],
+			['ArrowDown', '#diagram .node[data-machine=wrk1]'],
+			['Alt+j', '.xterm textarea'],
+			['Alt+j', '#lesson [data-next] button']
+		] as const) {
+			await page.keyboard.press(key);
+			await page.locator(`${focused}:focus`).waitFor({ state: 'attached' });
+		}
 	});
 
 	it('the shortcuts for the next and previous step keep a visible focus in the lesson', { tags: 'full' }, async () => {

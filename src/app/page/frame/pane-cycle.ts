@@ -1,8 +1,9 @@
 import { flushSync } from 'svelte';
 import type { AppState } from '../../state/app-state.svelte.ts';
 
-/** Where the focus goes in a pane. The first selector with a visible match counts. */
-const IN_LESSON = ['#lesson [data-question] [data-answers] button', '#lesson [data-next] button', '#lesson'];
+// Where the focus goes in a pane. The first selector with a visible match counts.
+/** What the lesson waits for: an answer, or else its next card. */
+const NEXT_IN_LESSON = ['#lesson [data-question] [data-answers] button', '#lesson [data-next] button'];
 const IN_DIAGRAM = ['#diagram .focus [role=toolbar]', '#diagram .focus[tabindex]', '#diagram'];
 
 /** Returns a function that moves the focus on from the lesson to the diagram, to the terminal, and back to the lesson. */
@@ -24,7 +25,7 @@ export function paneCycle(app: AppState, hasTerminal: () => boolean): () => void
 		(): boolean => {
 			if (app.router.route.page === 'sandbox' && !document.getElementById('lesson')) return false;
 			flushSync(() => app.workspace.showLesson());
-			return takesFocus(lastInLesson) || focusFirst(IN_LESSON);
+			return focusFirst(NEXT_IN_LESSON) || takesFocus(lastInLesson) || focusFirst(['#lesson']);
 		},
 		(): boolean => {
 			flushSync(() => app.workspace.showDiagram());

@@ -44,7 +44,8 @@
 	style:max-width="{width * zoom - 12}px"
 	style:translate="{(-100 * middle) / width}% {isAbove ? -100 : 0}%"
 >
-	<span>{preview?.obstacle ?? label}</span>
+	<!-- Screen readers have the control's name already. -->
+	<span aria-hidden={!preview?.obstacle && label === texts.play.move(move)}>{preview?.obstacle ?? label}</span>
 	{#if preview}<code>{preview.machine ?? ''}$ {preview.command}</code>{/if}
 </p>
 
