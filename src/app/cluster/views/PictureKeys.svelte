@@ -26,22 +26,24 @@
 </p>
 
 <style>
+	/* The hint lies beside the last action, where it covers no mark. A phone's strip has no room for it. */
 	p {
 		position: absolute;
+		top: 0;
 		right: 0;
-		bottom: 0;
 		display: none;
-		flex-wrap: wrap;
-		gap: 0 0.75rem;
-		padding: 0.125rem 0.5rem;
-		border-top-left-radius: 6px;
+		gap: 0.75rem;
+		padding: 0 0.5rem;
+		border-bottom-left-radius: 6px;
 		background: var(--panel);
 		color: var(--ink-2);
 		font-size: 0.75rem;
 		pointer-events: none;
 	}
 
-	:global(.focus:has(.rows [data-mark]:focus-visible)) + p {
-		display: flex;
+	@media (min-width: 40rem) {
+		:global(.focus:has(.rows [data-mark]:focus-visible)) + p {
+			display: flex;
+		}
 	}
 </style>
