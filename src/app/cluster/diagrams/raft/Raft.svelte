@@ -46,7 +46,7 @@
 	{form}
 	{narrow}
 	{onpick}
-	textAlternative={() => raftText(view, language, coarseTime(now, speed), isAsked)}
+	textAlternative={() => raftText(view, language, playing ? coarseTime(now, speed) : now, isAsked)}
 >
 	{#snippet drawn(size)}
 		<RaftDiagram
