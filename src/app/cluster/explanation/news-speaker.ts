@@ -15,7 +15,7 @@ export interface Milestone {
 }
 
 /** Returns a sentence without its numbers and numbered names, so that the rounds of a crash loop are all alike. */
-export const gistOf = (text: string): string => text.replace(/[\w.-]*\d[\w.-]*/g, '#');
+export const gistOf = (text: string): string => text.replace(/[\w.-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 
 /** Decides which sentences of the explanation line a screen reader gets, and when. */
 export class NewsSpeaker {
