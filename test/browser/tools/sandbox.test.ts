@@ -224,15 +224,16 @@ describe('three managers and two workers', () => {
 			);
 			await expect.poll(() => page.locator('.focus [data-task][data-state=running]').count()).toBe(2);
 			await look(page, 'raft');
+			const heard = page.locator('#spoken', { hasText: en.live.noLeader }).waitFor({ state: 'attached' });
 			await byMenu(page, 'mgr1', 's');
 			await byMenu(page, 'mgr2', 's');
 			await expect.poll(() => withRole(page, 'leader')).toEqual([]);
+			await heard;
 			await saysThatTheQuorumIsLost(page, 'mgr3');
 			expect(await withRole(page, 'leader')).toEqual([]);
 			expect(await textAlternative(page)).toMatch(
 				/There's no leader.*can't be changed until at least 2 of its 3 managers are back/
 			);
-			await expect.poll(() => page.locator('.page ~ [role=alert]').textContent()).toBe(en.live.noLeader);
 			await typeIn(page, 'wrk1', 'curl -s wrk2:8080 | head -1');
 			await shows(page, 'wrk1', '<!DOCTYPE html>');
 			await site.picture(page, 'sandbox-quorum-lost');

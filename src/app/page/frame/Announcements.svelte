@@ -12,11 +12,17 @@
 	let t = $derived(app.settings.t);
 	let session = $derived(app.session);
 
-	// The alert that the swarm has lost its leader. It's announced once, not on every frame.
-	let alarm = $state('');
+	/** Undefined while the present isn't the learner's doing, so that only their own loss of a leader is announced. */
+	let isLeaderless = $derived.by(() => {
+		if (session?.phase !== 'live' || session.playback.status.replaying || app.lessonNav.isSkipping) return undefined;
+		const { hadLeader, currentTerm } = session.facts.present.timeline;
+		return session.facts.isCopy ? undefined : hadLeader && !currentTerm;
+	});
+	let wasLeaderless: boolean | undefined;
 	$effect(() => {
-		const timeline = session?.facts.timeline;
-		alarm = timeline?.hadLeader && !timeline.currentTerm ? t.live.noLeader : '';
+		// Orca doesn't read a change of an alert's text, so this goes with the other announcements.
+		if (isLeaderless && wasLeaderless === false) speech.react(t.live.noLeader);
+		wasLeaderless = isLeaderless;
 	});
 
 	/** The announcement of the latest fault in a sandbox. Lessons announce their faults themselves. */
@@ -77,7 +83,6 @@
 		</div>
 	{/each}
 </div>
-<p class="visually-hidden" role="alert">{alarm}</p>
 
 <style>
 	.visually-hidden {
