@@ -156,6 +156,17 @@ it("doesn't suggest a reload before the site is cached, unless the server is rea
 	await expect.poll(() => page.locator(NOTE).textContent()).toContain(en.fileMissing.text);
 });
 
+it('completes an interrupted copy by itself, and takes back its warning', { tags: 'full' }, async () => {
+	await context.route('**/files.json', (route) => route.abort());
+	const page = await open('some/path/');
+	await expect
+		.poll(() => page.locator(NOTE).allTextContents())
+		.toContainEqual(expect.stringContaining(offline.interrupted));
+	await context.unroute('**/files.json');
+	await expect.poll(() => stored(page)).toBe(1);
+	await expect.poll(() => page.locator(NOTE).count()).toBe(0);
+});
+
 it("caches the reader's language first, and skips the previews", { tags: 'full' }, async () => {
 	publish('some/path', byTier(smallSite, DIST));
 	await context.addInitScript(() => localStorage.setItem('swarmlab.language', '"zh-CN"'));

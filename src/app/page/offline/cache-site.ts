@@ -13,6 +13,10 @@ const CACHE_PREFIX = `swarmlab ${SITE_URL} `;
  * user updates.
  */
 const IN_USE = `${SITE_URL}in-use`;
+/** The time between attempts to complete a first copy after the connection was lost, in ms. */
+const RETRY_MS = 5000;
+/** How many interrupted attempts pass without a notice, which is enough for a class's server to restart. */
+const SILENT_ATTEMPTS = 3;
 
 /**
  * Caches the site for offline use. If the browser is in data-saver mode, asks the reader first.
@@ -37,17 +41,21 @@ export function cacheSite(app: AppState, onceStored: () => void): void {
  * Caches the whole site, one file at a time while the page is idle. Checks for a new version now, and whenever the
  * reader returns to the tab or comes back online.
  *
- * If caching fails, a notice says that the site won't work offline.
+ * If caching fails, a notice says that the site won't work offline, until a later attempt succeeds.
  */
 function watchForUpdates(app: AppState, onceStored: () => void): void {
 	let offered = '';
 	let isChecking = false;
-	let hasFailed = false;
+	let failures = 0;
+	let retry: ReturnType<typeof setTimeout> | undefined;
+	let withdrawError: (() => void) | undefined;
 	const check = async (): Promise<void> => {
 		if (isChecking || document.visibilityState === 'hidden') return;
 		isChecking = true;
+		clearTimeout(retry);
 		try {
 			const version = await storeLatest(app.settings.language);
+			withdrawError?.();
 			if (version !== undefined && version !== offered) {
 				offered = version;
 				const { title, text, update: action } = OFFLINE_TEXTS[app.settings.language];
@@ -57,9 +65,10 @@ function watchForUpdates(app: AppState, onceStored: () => void): void {
 			// Log the reason for the site's operator. The next check tries again.
 			if (!(error instanceof InterruptedError))
 				console.warn(`Swarmlab can't store a copy for use without a network. ${String(error)}`);
-			if (!hasFailed && !(await hasOfflineCopy())) {
-				hasFailed = true;
-				showCacheError(app, error);
+			if (!(await hasOfflineCopy())) {
+				const isInterrupted = error instanceof InterruptedError;
+				if (isInterrupted) retry = setTimeout(() => void check(), RETRY_MS);
+				if (!isInterrupted || ++failures > SILENT_ATTEMPTS) withdrawError ??= showCacheError(app, error);
 			}
 		}
 		isChecking = false;
@@ -69,16 +78,19 @@ function watchForUpdates(app: AppState, onceStored: () => void): void {
 	void check().then(onceStored);
 }
 
-/** Shows why the site couldn't be cached. A persistent reason is only shown once, not on every visit. */
-function showCacheError(app: AppState, error: unknown): void {
+/**
+ * Shows why the site couldn't be cached. A persistent reason is only shown once, not on every visit. Returns a function
+ * that withdraws the notice.
+ */
+function showCacheError(app: AppState, error: unknown): () => void {
 	const t = OFFLINE_TEXTS[app.settings.language];
-	const say = (text: string): void => queueNotice(app, { tone: 'plain', title: t.noCopy, text });
+	const say = (text: string): (() => void) => queueNotice(app, { tone: 'plain', title: t.noCopy, text });
 	if (error instanceof InterruptedError) return say(t.interrupted);
 	const { name } = error as Error;
-	if (storage.read('no-copy') === name) return;
+	if (storage.read('no-copy') === name) return () => {};
 	storage.write('no-copy', name);
-	if (error instanceof WrongFileError) say(t.changed(error.file));
-	else say(name === 'QuotaExceededError' ? t.noRoom : t.refused);
+	if (error instanceof WrongFileError) return say(t.changed(error.file));
+	return say(name === 'QuotaExceededError' ? t.noRoom : t.refused);
 }
 
 class InterruptedError extends Error {

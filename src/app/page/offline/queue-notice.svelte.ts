@@ -1,8 +1,11 @@
 import type { AppState } from '../../state/app-state.svelte.ts';
 import type { Notice } from '../../state/notices.svelte.ts';
 
-/** Shows a notice whenever no other notice is visible, until the reader uses or dismisses it. */
-export function queueNotice({ notices }: AppState, note: Notice): void {
+/**
+ * Shows a notice whenever no other notice is visible, until the reader uses or dismisses it. Returns a function
+ * that withdraws it.
+ */
+export function queueNotice({ notices }: AppState, note: Notice): () => void {
 	let last: unknown;
 	const stop = $effect.root(() => {
 		$effect(() => {
@@ -11,4 +14,8 @@ export function queueNotice({ notices }: AppState, note: Notice): void {
 			else queueMicrotask(() => stop());
 		});
 	});
+	return () => {
+		stop();
+		if (notices.note === note) notices.note = undefined;
+	};
 }
