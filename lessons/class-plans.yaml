@@ -1,5 +1,6 @@
 # The ready plans on the class page (docs/lessons/course.md). Each has to print on one page.
-# A lesson gets about twice its own minutes, for the vote, the figure, slower learners and the discussion.
+# A lesson's slot has its own minutes, plus 2.5 for each poll, 0.5 for each run of a figure, and 1 for the discussion.
+# Only the first plan has no more than that. The others allow about twice a lesson's minutes, for slower learners.
 # The projector shows `discuss`, and its answer in brackets after another click. It never shows `stuck`.
 plans:
   how-it-works:
@@ -15,7 +16,7 @@ plans:
       - en: Choose the number of managers, and rescue a swarm without a quorum
         zh-CN: 会规划管理节点数量，能抢救失去法定人数的集群
     days:
-      - [first-swarm: 18, swarm-replicas: 24, swarm-mesh: 24, swarm-managers: 24]
+      - [_join: 5, first-swarm: 15, swarm-replicas: 20, swarm-mesh: 20, swarm-managers: 20, free-play: 10]
     homework: [incident-every-power-cut, ship-stack, ship-images]
   90-minutes:
     title: { en: Swarm in 90 minutes, zh-CN: 90 分钟 Swarm 入门 }
@@ -102,6 +103,19 @@ plans:
     homework: [ship-resources, ship-proxy, ship-script, live-registry, live-domain, live-running, live-project]
 
 activities:
+  _join:
+    title: { en: Join the class, zh-CN: 加入课堂 }
+    stuck:
+      en: The link doesn't open. Check that everybody is on the same network.
+      zh-CN: 链接打不开。先确认大家连的是同一个网络。
+  free-play:
+    title: { en: Free play, zh-CN: 自由探索 }
+    sandbox:
+      en: Run a website in the sandbox, and let a neighbour break it while you look away. Can you find the fault and repair it?
+      zh-CN: 在沙盒里运行一个网站，请旁边的同学趁你不看时制造故障。你能找出原因并修好吗？
+    stuck:
+      en: If somebody has no idea, point them to the sandbox's suggestions, or to a challenge that they haven't finished.
+      zh-CN: 不知从何下手。可以试试沙盒给出的建议，或接着做没完成的挑战题。
   break:
     title: { en: Break, zh-CN: 课间休息 }
   lunch:
@@ -143,7 +157,7 @@ activities:
       en: If nobody can decide, ask what an hour of downtime would cost.
       zh-CN: 不知如何取舍。可以追问：停机一小时损失有多大？
   first-swarm:
-    vote: lose
+    vote: [lose, back]
     figures:
       - figure: how-swarm-works/dead-node
         ask:
@@ -156,7 +170,14 @@ activities:
       en: Typing in a worker's terminal. `docker service` only works on a manager.
       zh-CN: 把命令错输到了工作节点上。`docker service` 只能在管理节点上执行。
   swarm-replicas:
-    vote: agent
+    vote: [constraints, memory]
+    figures:
+      - figure: how-swarm-works/spread
+        optional: true
+        vary: where
+        ask:
+          en: Each node has two CPUs, and each task reserves one. How many of five replicas will run?
+          zh-CN: 每个节点有两个 CPU，每个任务预留一个。五个副本中有几个能运行？
     discuss:
       en: Does Swarm look at how busy a machine is? (No. It counts tasks and reservations.)
       zh-CN: Swarm 会看机器的实际负载吗？（不会，它只看任务数和预留的资源。）
@@ -164,9 +185,10 @@ activities:
       en: A new constraint doesn't replace the old ones. Have them read `docker service ps`.
       zh-CN: 误以为新约束会替换旧约束。提醒学员看 `docker service ps`。
   swarm-mesh:
-    vote: firewall
+    vote: [who, share]
     figures:
       - figure: how-swarm-works/mesh
+        optional: true
         vary: mode
         ask:
           en: The only replica is on wrk1. Will a request to wrk2 get an answer?
@@ -178,9 +200,10 @@ activities:
       en: Opening the firewall for TCP only. Traffic between containers uses UDP.
       zh-CN: 防火墙只放行了 TCP。容器之间的流量走的是 UDP。
   swarm-managers:
-    vote: spare
+    vote: [spare, split]
     figures:
       - figure: how-swarm-works/quorum
+        optional: true
         vary: lost
         ask:
           en: There are four managers. Will they have a leader after this?
@@ -192,6 +215,7 @@ activities:
       en: Without a quorum, commands hang and then fail. The page isn't broken.
       zh-CN: 误以为页面卡死。失去法定人数后，命令要等超时才报错。
   ship-stack:
+    review: [compose, crash, replicas]
     figures:
       - figure: how-swarm-works/repair
         ask:
@@ -204,6 +228,7 @@ activities:
       en: Editing the file without deploying it, or deploying it under another name.
       zh-CN: 改完文件忘了重新部署，或部署时写错 stack 名称。
   ship-changes:
+    review: [edit, prune, variables]
     discuss:
       en: Does deleting a service from the file stop it? (Only with `--prune`.)
       zh-CN: 从文件里删掉服务，它就会停止吗？（部署时加 `--prune` 才会。）
@@ -211,6 +236,7 @@ activities:
       en: Stacks don't read `.env`. Export the variables in the terminal that deploys.
       zh-CN: 误以为 stack 会读取 `.env`。应先在部署用的终端里导出变量。
   ship-images:
+    review: [deploy, build, offer]
     discuss:
       en: Why a new tag for each release? (You can see what's running.)
       zh-CN: 为什么每次发布都换新标签？（便于确认线上版本。）
@@ -218,6 +244,7 @@ activities:
       en: Deploying before pushing. The order is build, push, deploy.
       zh-CN: 忘了推送镜像就部署。正确顺序是构建、推送、部署。
   ship-database:
+    review: [deploy, client]
     figures:
       - figure: how-swarm-works/networks
         vary: network
@@ -231,6 +258,7 @@ activities:
       en: The host is the service's name, not `localhost`. Have them read the logs.
       zh-CN: 主机名误写成 `localhost`，应写服务名。提醒学员看日志。
   ship-secrets:
+    review: [rotate]
     discuss:
       en: Who can still read a secret? (Whoever controls a manager or the task's node.)
       zh-CN: 谁仍然能读到 secret？（能控制管理节点或任务所在节点的人。）
@@ -238,6 +266,7 @@ activities:
       en: A new secret doesn't change the password inside the database.
       zh-CN: 误以为换了 secret，数据库里的密码也会跟着变。
   ship-data:
+    review: [replace, move, bind]
     figures:
       - figure: how-swarm-works/left-behind
         vary: pin
@@ -251,6 +280,7 @@ activities:
       en: A volume keeps its old options. To move to NFS, give it a new name.
       zh-CN: 改用 NFS 时忘了换卷名，结果仍沿用旧卷的选项。
   ship-updates:
+    review: [release, single]
     figures:
       - figure: how-swarm-works/ready
         vary: health
@@ -271,6 +301,7 @@ activities:
       en: Between releases, all is well. Have them start an update and watch the visitors.
       zh-CN: 不发布就看不到故障。提示学员触发一次更新，观察访问情况。
   ship-drill:
+    review: [drill]
     figures:
       - figure: how-swarm-works/rollback
         vary: action
@@ -291,6 +322,7 @@ activities:
       en: There are no commands to click. Point to the cheat sheet, and get the app running first.
       zh-CN: 没有现成命令，无从下手。提示学员看速查表，先让应用跑起来。
   live-servers:
+    review: [advertise, measure]
     discuss:
       en: What should you settle before `swarm init`? (The addresses to use.)
       zh-CN: 执行 `swarm init` 前要先定好什么？（通告地址和地址池。）
@@ -298,6 +330,7 @@ activities:
       en: Joining with the public address instead of the private one.
       zh-CN: 加入集群时误用公网地址，应使用内网地址。
   live-firewall:
+    review: [enable, bypass]
     figures:
       - figure: how-swarm-works/mesh
         vary: mode
@@ -311,6 +344,7 @@ activities:
       en: Forgetting UDP, or one of the servers. Each has its own rules.
       zh-CN: 忘了放行 UDP，或漏配某台服务器。每台都要单独配置。
   deep-dive-managers:
+    review: [proxy, leader, split, three]
     figures:
       - figure: how-swarm-works/quorum
         vary: lost
@@ -324,6 +358,7 @@ activities:
       en: Without a quorum, commands hang and then fail. The page isn't broken.
       zh-CN: 误以为页面卡死。失去法定人数后，命令要等超时才报错。
   deep-dive-backup:
+    review: [backup, mistake, restore, there]
     discuss:
       en: What isn't in the swarm's backup? (Volumes and images.)
       zh-CN: 集群备份不包含哪些内容？（卷和镜像。）

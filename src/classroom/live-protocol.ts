@@ -14,6 +14,7 @@
 //   PUT plan             string         ClassStatus  teacher
 //   PUT offer            Step           ClassStatus  teacher
 //   PUT poll             Poll           ClassStatus  teacher (null closes it)
+//   PUT activity         string         ClassStatus  teacher (null ends it)
 import type { Progress } from './progress/progress.ts';
 import type { TableEntry } from './table/entries.ts';
 
@@ -61,12 +62,17 @@ export interface Offer extends Step {
 	madeAt: number;
 }
 
+/** The activity of a room that plays in the sandbox. Other activities are lessons. */
+export const FREE_PLAY = '_sandbox';
+
 export interface ClassStatus {
 	/** The part of the class link after `#/class/`. */
 	plan: string;
 	offer?: Offer | undefined;
 	/** The poll that the projector has open. */
 	poll?: Poll | undefined;
+	/** What the projector's title slide asks the room to open: a lesson's ID, or `FREE_PLAY`. */
+	activity?: string | undefined;
 	/** A hash of the last update received from this learner. */
 	receipt?: string | undefined;
 	/** True if the server has this learner's request for help. */

@@ -1,4 +1,4 @@
-import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { predictionsOf, type BlockOf, type Lesson, type Step } from '../core/lesson/lesson-types.ts';
 import { voteKey, type Poll, type Work } from './live-protocol.ts';
 import { talliesOf } from './table/answers.ts';
 
@@ -19,6 +19,15 @@ export interface PollRun {
 
 /** What the projector knows about a learner. */
 export type Voter = Pick<Work, 'lessons' | 'votes'> & { isAway?: boolean };
+
+/**
+ * Returns a question as the lesson's film asks it, with backticks around code, or undefined if it has no such wording.
+ * A poll is seen without its step's text, and that wording includes the premise.
+ */
+export function withPremise(step: Step, question: BlockOf<'predict' | 'quiz'>): string | undefined {
+	const index = predictionsOf(step).findIndex((one) => one === question);
+	return step.actionCaptions?.find(({ ask }) => ask === index)?.text;
+}
 
 export const isPollRun = (value: unknown): value is PollRun =>
 	typeof (value as Partial<PollRun> | null)?.id === 'number';

@@ -1,10 +1,19 @@
 import { expect, test } from 'vitest';
 import { lessonsOfPlan, type ReadyPlan } from '../../src/app/catalog/ready-plan.ts';
+import { partsOf } from '../../src/app/class/projector/parts.ts';
+import { caseIn, hasCase } from '../../src/app/class/projector/poll-film.ts';
+import { slidesOf, workingMinutes, type Slide, type SlideOf } from '../../src/app/class/projector/slides.ts';
+import { lessonFilm } from '../../src/app/course/watch/lesson-film.ts';
+import { withPremise } from '../../src/classroom/votes.ts';
+import { filmRange } from '../../src/core/lesson/film/film-range.ts';
+import type { Footage } from '../../src/core/lesson/film/footage.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
+import { loadLanguages } from '../../src/languages/all.ts';
 import type { LessonFile } from '../../src/site/find-lessons.ts';
 import { parsePlans } from '../../src/site/ready-plans/parse-plans.ts';
 import { readyPlans } from '../../src/site/ready-plans/ready-plans.ts';
+import { footageOf } from '../app/course/watch/films.ts';
 import { COURSE, courseLesson } from '../lessons/course.ts';
 
 const read = (files: readonly LessonFile[], language: Language): Lesson[] =>
@@ -42,6 +51,58 @@ test.each(LANGUAGES)(
 	}
 );
 
+/** Returns a plan's activities with their lessons, and the slides at which the clicker stops. */
+function clickedThrough(plan: ReadyPlan, language: Language) {
+	const lessons = read(COURSE.files, language);
+	return partsOf(undefined, plan, new Map(lessons.map(({ id, title }) => [id, title]))).flatMap((part) => {
+		if (part.kind !== 'activity') return [];
+		const lesson = lessons.find(({ id }) => id === part.lesson);
+		return { part, lesson, slides: slidesOf(part, lesson).filter(({ isOnRequest }) => !isOnRequest) };
+	});
+}
+
+const pollsIn = (parts: readonly { slides: Slide[] }[]): SlideOf<'poll'>[] =>
+	parts.flatMap(({ slides }) => slides.filter((slide) => slide.kind === 'poll'));
+
+test.each(LANGUAGES)('each poll has a case, and leaves its lesson enough time (%s)', (language) => {
+	const parts = plansOf(language).flatMap((plan) => clickedThrough(plan, language));
+	expect(pollsIn(parts).flatMap((poll) => (hasCase(poll) ? [] : `${poll.lesson.id}/${poll.id}`))).toEqual([]);
+	for (const { part, lesson, slides } of parts)
+		expect.soft(workingMinutes(part.minutes!, slides), part.id).toBeGreaterThanOrEqual(lesson?.minutes ?? 1);
+});
+
+test.each(LANGUAGES)('the first plan has time to join, eight polls with premises, and free play (%s)', (language) => {
+	const plan = plansOf(language)[0]!;
+	const slots = plan.days.flat();
+	expect([plan.id, ...slots.flatMap(({ lesson }) => lesson ?? [])].join(' ')).toBe(
+		'how-it-works first-swarm swarm-replicas swarm-mesh swarm-managers'
+	);
+	expect([slots[0]!.id, slots.find(({ sandbox }) => sandbox)?.minutes]).toEqual(['_join', 10]);
+	const polls = pollsIn(clickedThrough(plan, language));
+	expect(polls.length).toBeGreaterThanOrEqual(8);
+	for (const { id, step, question } of polls) expect(withPremise(step, question), id).toMatch(/[.。].+[?？]$/);
+});
+
+test("each poll's case can be cut from its step's film", { tags: 'full' }, async () => {
+	await loadLanguages();
+	const footages = new Map<string, Footage>();
+	const polls = LANGUAGES.flatMap((language) =>
+		pollsIn(plansOf(language).flatMap((plan) => clickedThrough(plan, language)))
+	);
+	for (const poll of polls) {
+		const { lesson, step } = poll;
+		const at = lesson.steps.indexOf(step);
+		const key = `${lesson.id}/${filmRange(lesson, at).first}`;
+		if (!footages.has(key)) footages.set(key, footageOf(lesson, at));
+		const footage = footages.get(key)!;
+		const film = lessonFilm(lesson, { ...footage, steps: footage.steps.filter(({ index }) => index === at) });
+		const shown = caseIn(film, poll)?.shots.some(({ command }) => command);
+		expect.soft(shown, `${lesson.id}/${poll.id}`).toBe(true);
+	}
+	console.log(`${polls.length} polls`);
+	expect(polls.length).toBeGreaterThan(0);
+});
+
 test('a site with part of the course only offers plans for the lessons it includes', () => {
 	const lessons = lessonsOfPlan(plansOf('en')[0]!);
 	const files = COURSE.files.filter(({ id }) => lessons.includes(id));
@@ -68,6 +129,9 @@ test.each([
 	['mesh', 'mash', 10, 'Did you mean `essay/mesh`?'],
 	['essay/mesh', '{ figure: essay/mesh, vary: mdoe }', 10, 'Did you mean `mode`?'],
 	['figures: [essay/mesh]', 'vote: scael', 10, 'Did you mean `scale`?'],
+	['figures: [essay/mesh]', 'review: [scale, scael]', 10, 'Did you mean `scale`?'],
+	['figures: [essay/mesh]', 'sandbox: Play', 10, 'not for a lesson'],
+	['essay/mesh', '{ figure: essay/mesh, optional: maybe }', 10, 'true or false'],
 	['objectives', 'goals', 5, 'objectives'],
 	['{ en', '{ de', 4, 'zh-CN'],
 	['  intro:\n', '  outro:\n', 9, 'needs a `title`'],

@@ -19,8 +19,12 @@ export interface PlanSlot {
 	/** Start time, in minutes since the start of the day's first slot. */
 	start: number;
 	minutes: number;
-	/** The ID of the step whose first question the room votes on before the lesson. */
-	vote?: string | undefined;
+	/** The IDs of the steps whose first question the room votes on before the lesson. */
+	vote?: string[] | undefined;
+	/** The same for after the lesson. Without `vote` and `review`, the room votes on all questions after it. */
+	review?: string[] | undefined;
+	/** What learners are to do in the sandbox. */
+	sandbox?: string | undefined;
 	figures: PlanFigure[];
 	discuss?: string;
 	stuck?: string;
@@ -35,7 +39,12 @@ export interface PlanFigure {
 	ask?: string;
 	/** The settings to play, one after the other. Each only has the controls that differ between them. */
 	rounds: Setting[];
+	/** True if the plan has no time set aside for the figure, so that the clicker passes it. */
+	isOptional?: boolean;
 }
+
+/** The ID of the projector's first part, which shows the link to the class. A slot with this ID gives it time. */
+export const JOIN = '_join';
 
 /** Returns the IDs of a plan's lessons, including homework, in order and without duplicates. */
 export const lessonsOfPlan = ({ days, homework }: ReadyPlan): string[] => [

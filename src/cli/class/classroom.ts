@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import {
 	filesOf,
+	FREE_PLAY,
 	type ClassStatus,
 	type Poll,
 	type Upload,
@@ -28,8 +29,11 @@ const AWAY_MS = 75_000;
 /** If a learner returns after being away for this long, the timer for their current step restarts. */
 const BREAK_MS = 15 * 60_000;
 const OFFER_MS = 10 * 60_000;
-/** A poll closes if the projector hasn't repeated it for this long. Browsers only wake a hidden window once a minute. */
-const POLL_MS = 75_000;
+/**
+ * A poll or an activity ends if the projector hasn't repeated it for this long. Browsers only wake a hidden window once
+ * a minute.
+ */
+const PROJECTED_MS = 75_000;
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('base64url').slice(0, 22);
 
@@ -56,8 +60,9 @@ export class Classroom {
 	private readonly lastSeenAt = new Map<string, number>();
 	/** Number of learners who have joined from each IP address. */
 	private readonly joined = new Map<string, number>();
-	/** The open poll. It isn't saved, because the projector keeps repeating it. */
+	/** The open poll and the room's activity. They aren't saved, because the projector keeps repeating them. */
 	private opened: { poll: Poll; at: number } | undefined;
+	private announced: { activity: string; at: number } | undefined;
 	private isFailing = false;
 
 	/** @param steps the step IDs of each lesson, by lesson ID */
@@ -77,7 +82,8 @@ export class Classroom {
 		return {
 			plan,
 			offer: offer && now - offer.madeAt < OFFER_MS ? offer : undefined,
-			poll: this.opened && now - this.opened.at < POLL_MS ? this.opened.poll : undefined,
+			poll: this.opened && now - this.opened.at < PROJECTED_MS ? this.opened.poll : undefined,
+			activity: this.announced && now - this.announced.at < PROJECTED_MS ? this.announced.activity : undefined,
 			receipt: seat?.receipt,
 			hasAsked: seat?.help !== undefined,
 			now
@@ -218,6 +224,13 @@ export class Classroom {
 		if (!poll && body !== null) throw new HttpError(400, "this isn't a poll");
 		if (poll) this.knownStep(poll);
 		this.opened = poll && { poll, at: Date.now() };
+	}
+
+	/** Offers the room a lesson, or the sandbox. A body of null ends the offer. */
+	setActivity(body: unknown): void {
+		const isKnown = typeof body === 'string' && (body === FREE_PLAY || this.steps.has(body));
+		if (!isKnown && body !== null) throw new HttpError(400, 'the site has no such lesson');
+		this.announced = isKnown ? { activity: body, at: Date.now() } : undefined;
 	}
 
 	/** Returns the number of changes that a cursor has seen, or -1 if it's from another run. */

@@ -45,6 +45,7 @@ export function createClassHandler(room: Classroom, site: Pick<ClassSite, 'send'
 		else if (isTeacher && call === 'PUT table') room.saveEntries(await readBody(request, LIMITS.tableBytes));
 		else if (isTeacher && call === 'PUT offer') room.offer(await readBody(request));
 		else if (isTeacher && call === 'PUT poll') room.setPoll(await readBody(request));
+		else if (isTeacher && call === 'PUT activity') room.setActivity(await readBody(request));
 		else if (isTeacher && call === 'PUT helped') room.closeHelp(await readBody(request));
 		else if (isLearner && call === 'PUT work') room.saveWork(key, address, await readBody(request));
 		else if (isLearner && call === 'PUT hand-in') room.saveHandIn(key, await readBody(request, LIMITS.handInBytes));

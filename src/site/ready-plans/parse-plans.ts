@@ -10,6 +10,7 @@ export interface WrittenFigure {
 	ask?: Text;
 	/** The name of the switch or slider whose positions are played in turn. */
 	vary?: string;
+	isOptional?: boolean;
 }
 
 /** Teaching notes for a lesson. If `title` is set, it describes another activity instead, such as a talk or a break. */
@@ -17,8 +18,10 @@ interface Activity {
 	id: string;
 	title?: Text;
 	figures: WrittenFigure[];
-	/** The ID of the step whose first question the room votes on before the lesson. */
-	vote?: string;
+	/** The IDs of the steps whose first question the room votes on, before the lesson and after it. */
+	vote?: string[];
+	review?: string[];
+	sandbox?: Text;
 	discuss?: Text;
 	stuck?: Text;
 }
@@ -82,10 +85,12 @@ export function parsePlans(text: string, file: string, known: Known): WrittenPla
 }
 
 function readActivity(field: YamlNode, { lessons, figures, questions }: Known): Activity {
-	field.map(['title', 'vote', 'figures', 'discuss', 'stuck']);
+	field.map(['title', 'vote', 'review', 'sandbox', 'figures', 'discuss', 'stuck']);
 	const id = field.name;
 	if (!field.has('title') && !lessons.includes(id))
 		field.fail(unknownWord(`\`${id}\` needs a \`title\`, because it isn't a lesson`, id, lessons));
+	if (field.has('sandbox') && !field.has('title'))
+		field.need('sandbox').fail('`sandbox` is for an activity with a `title`, not for a lesson.');
 	const activity: Activity = {
 		id,
 		figures: field.has('figures')
@@ -95,16 +100,22 @@ function readActivity(field: YamlNode, { lessons, figures, questions }: Known): 
 					.flatMap((item) => readFigure(item, figures))
 			: []
 	};
-	for (const key of ['title', 'discuss', 'stuck'] as const)
+	for (const key of ['title', 'sandbox', 'discuss', 'stuck'] as const)
 		if (field.has(key)) activity[key] = readText(field.need(key));
 	// A site can lack the lesson, and then it doesn't offer the plan.
-	if (field.has('vote') && (questions.has(id) || field.has('title')))
-		activity.vote = readReference(field.need('vote'), questions.get(id) ?? [], 'step with a question called');
+	if (!questions.has(id) && !field.has('title')) return activity;
+	for (const key of ['vote', 'review'] as const) {
+		if (!field.has(key)) continue;
+		const steps = field.need(key);
+		activity[key] = (Array.isArray(steps.value) ? steps.list() : [steps]).map((step) =>
+			readReference(step, questions.get(id) ?? [], 'step with a question called')
+		);
+	}
 	return activity;
 }
 
 function readFigure(item: YamlNode, figures: Known['figures']): WrittenFigure[] {
-	const named = item.isMap ? item.map(['figure', 'ask', 'vary']).need('figure') : item;
+	const named = item.isMap ? item.map(['figure', 'ask', 'vary', 'optional']).need('figure') : item;
 	const essay = /^[^/]+\//.exec(String(named.value))?.[0] ?? named.fail('write a figure as ESSAY/FIGURE.');
 	const names = [...figures.keys()];
 	if (!names.some((name) => name.startsWith(essay))) return [];
@@ -112,6 +123,7 @@ function readFigure(item: YamlNode, figures: Known['figures']): WrittenFigure[] 
 	if (!item.isMap) return [figure];
 	if (item.has('ask')) figure.ask = readText(item.need('ask'));
 	if (item.has('vary')) figure.vary = readReference(item.need('vary'), figures.get(figure.name)!, 'switch or slider');
+	if (item.has('optional')) figure.isOptional = item.need('optional').boolean();
 	return [figure];
 }
 

@@ -47,20 +47,21 @@ export function readyPlans(
 				.map(({ id, steps }) => [id, steps.flatMap((step) => (questionsIn(step).length > 0 ? step.id : []))])
 		);
 	};
-	const planFigure = ({ name, ask, vary }: WrittenFigure): PlanFigure => {
+	const planFigure = ({ name, ask, vary, isOptional }: WrittenFigure): PlanFigure => {
 		const figure = figures.get(name)!;
 		return {
 			id: figure.id,
 			caption: figure.caption,
 			file: addFile(`${name}.${language}`, { ...figure, claims: [] }),
 			...(ask && { ask: inLanguage(ask, language) }),
-			rounds: roundsOf(figure, vary)
+			rounds: roundsOf(figure, vary),
+			...(isOptional && { isOptional })
 		};
 	};
 	const timetable = (day: WrittenPlan['days'][0], days: WrittenPlan['days']): PlanSlot[] => {
 		let end = 0;
 		return day.map((slot) => {
-			const { id, title, minutes, vote, discuss, stuck } = slot;
+			const { id, title, minutes, vote, review, sandbox, discuss, stuck } = slot;
 			const earlier = days
 				.flat()
 				.filter((other) => other.id === id)
@@ -72,6 +73,8 @@ export function readyPlans(
 				start: end - minutes,
 				minutes,
 				...(vote && { vote }),
+				...(review && { review }),
+				...(sandbox && { sandbox: inLanguage(sandbox, language) }),
 				figures: slot.figures.map(planFigure),
 				...(discuss && { discuss: inLanguage(discuss, language) }),
 				...(stuck && { stuck: inLanguage(stuck, language) })

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { convertClick, readAddress, writeAddress } from '../../../src/app/class/projector/address.ts';
+import { convertClick, POLL, readAddress, writeAddress } from '../../../src/app/class/projector/address.ts';
 import { partsOf, type Part } from '../../../src/app/class/projector/parts.ts';
-import { slidesOf } from '../../../src/app/class/projector/slides.ts';
+import { afterClick, type PollState } from '../../../src/app/class/projector/poll-clicks.ts';
+import { slidesOf, workingMinutes } from '../../../src/app/class/projector/slides.ts';
 import { Slideshow } from '../../../src/app/class/projector/slideshow.svelte.ts';
 import type { PlanSlot, ReadyPlan } from '../../../src/app/catalog/ready-plan.ts';
 import type { ClassPlan } from '../../../src/classroom/class-plan.ts';
@@ -23,7 +24,7 @@ const READY: ReadyPlan = {
 	objectives: [],
 	homework: [{ lesson: 'c', title: 'c' }],
 	days: [
-		[slot('a', { lesson: 'a', figures, discuss: 'Why? (Because.)', stuck: 'Private' }), slot('break')],
+		[slot('_join'), slot('a', { lesson: 'a', figures, discuss: 'Why? (Because.)', stuck: 'Private' }), slot('break')],
 		[slot('b', { lesson: 'b' }), slot('talk')]
 	]
 };
@@ -79,9 +80,43 @@ it('a clicker reveals each answer after its question, and none on its way back',
 
 it("a plan's vote comes before the lesson, and the clicker passes the other polls", () => {
 	const lesson = { steps: ['one', 'two'].map((id) => ({ id, blocks: [quiz] })) } as unknown as Lesson;
-	const slides = slidesOf({ ...slot('a', { lesson: 'a', vote: 'two' }), kind: 'activity', isAssigned: false }, lesson);
+	const slides = slidesOf(
+		{ ...slot('a', { lesson: 'a', vote: ['two'] }), kind: 'activity', isAssigned: false },
+		lesson
+	);
 	expect(ids(slides.filter(({ isOnRequest }) => !isOnRequest))).toBe('answers.two.quiz title');
 	expect(ids(slides)).toContain('answers.one.quiz');
+});
+
+it("a plan chooses its polls and figures, also a challenge's, and the rest of its time is for working", () => {
+	const chosen = { vote: ['solve'], review: [], figures: [{ ...figures[0]!, isOptional: true }], discuss: 'Why?' };
+	const slidesWith = (more: Partial<PlanSlot>) =>
+		slidesOf({ ...slot('a', { lesson: 'a', ...chosen, ...more }), kind: 'activity', isAssigned: false }, LESSON);
+	const stops = (more: Partial<PlanSlot>): string => ids(slidesWith(more).filter(({ isOnRequest }) => !isOnRequest));
+	expect(stops({})).toBe('answers.solve.quiz title discuss');
+	expect(stops({ vote: [], review: ['one'] })).toBe('title answers.one.quiz discuss');
+	expect(stops({ vote: [] })).toBe('title discuss');
+	expect(ids(slidesWith({}))).toContain('figure.mesh.2');
+	expect(workingMinutes(20, slidesWith({ review: ['one'], figures }))).toBe(13);
+});
+
+it.each<[string, Partial<PollState>, ReturnType<typeof afterClick>]>([
+	["a poll that hasn't reached the learners", { phase: POLL.first, isAwaited: true }, 'wait'],
+	['a poll in which nobody votes', { phase: POLL.first, isAwaited: true, shownMs: 4000 }, POLL.second],
+	['a vote whose case is still being made', { phase: POLL.first, film: 'coming', shownMs: 8000 }, 'wait'],
+	['a vote whose picture has just appeared', { phase: POLL.first }, 'wait'],
+	['a vote in which the room agrees', { phase: POLL.first, isAgreed: true, shownMs: 2000 }, POLL.run],
+	['a vote without a case', { phase: POLL.second, film: 'none' }, POLL.result],
+	['a case that is on its way', { film: 'coming', shownMs: 8000 }, 'wait'],
+	['a case that never comes', { film: 'none' }, POLL.result],
+	['a case that has just begun', {}, 'wait'],
+	['a case that is playing', { shownMs: 2000 }, 'outcome'],
+	['an outcome that has just appeared', { film: 'outcome' }, 'wait'],
+	['an outcome that the room has seen', { film: 'outcome', shownMs: 2000 }, POLL.result],
+	['the answer', { phase: POLL.result }, 'leave']
+])('a click in %s', (_, state, next) => {
+	const usual = { phase: POLL.run, film: 'ready', shownMs: 100, isAwaited: false, isAgreed: false } as const;
+	expect(afterClick({ ...usual, ...state })).toBe(next);
 });
 
 it("in a poll's address, the first click still shows the answer", () => {

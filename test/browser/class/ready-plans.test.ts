@@ -1,11 +1,13 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { CASE_WAIT_MS } from '../../../src/app/class/projector/poll-clicks.ts';
 import { readPlan } from '../../../src/classroom/class-plan.ts';
 import { classTexts as en } from '../../../src/languages/en/class.ts';
 import { projector } from '../../../src/languages/en/class/projector.ts';
 import { watch } from '../../../src/languages/en/watch.ts';
 import { classTexts as zhCN } from '../../../src/languages/zh-CN/class.ts';
 import { axe, OUTPUT, useSite } from '../support/site.ts';
+import { clickUntil } from './room.ts';
 
 const site = useSite().withoutMotion();
 
@@ -57,11 +59,23 @@ it('a clicker walks through a plan on the projector, which gives nothing away an
 	await click('PageDown', 'text=All six were running again');
 	await click('PageUp', '[data-state=waiting]');
 	await page.getByLabel(projector.slide).selectOption({ label: projector.poll(1) });
-	await page.waitForSelector('[data-phase=first]:has-text("cut its power") .premise');
+	await page.waitForSelector('[data-phase=first]:has-text("cut its power") .premise svg text');
+	const sizes = await page
+		.locator('.premise svg text')
+		.evaluateAll((labels: SVGTextElement[]) =>
+			labels
+				.map(
+					(label) =>
+						(parseFloat(getComputedStyle(label).fontSize) * label.getBoundingClientRect().height) /
+						label.getBBox().height
+				)
+				.filter(Boolean)
+		);
+	expect(Math.min(...sizes), 'the smallest label, in px').toBeGreaterThan(21);
 	await page.locator('main h1').click();
-	await click('PageDown', '[data-phase=second]:not(:has(li.right))');
+	await clickUntil(page, '[data-phase=second]:not(:has(li.right))');
 	await click('ArrowRight', '[data-phase=run]:has-text("power off wrk2")');
-	await click('ArrowRight', 'li.right');
+	await clickUntil(page, 'li.right');
 	expect(await axe(page)).toEqual([]);
 	await page.reload();
 	await page.waitForSelector('li.right');
@@ -80,6 +94,19 @@ it('a clicker walks through a plan on the projector, which gives nothing away an
 	await click('PageDown', '[data-watch=question]');
 	await click('Home', '.address:has-text("ready=90-minutes")');
 	expect(await stored()).toEqual(before);
+});
+
+it("a case that never comes doesn't trap the teacher", { tags: 'full' }, async () => {
+	const page = await site.open('#/class/projector/plan=how-it-works');
+	await page.context().route('**/shoot-lesson-*.js', () => {});
+	await page.clock.install();
+	await page.reload();
+	await clickUntil(page, '.premise');
+	await page.keyboard.press('PageDown');
+	await page.locator('[data-phase=first]').getByText(projector.coming).waitFor();
+	await page.clock.fastForward(CASE_WAIT_MS);
+	await page.getByText(projector.overdue).waitFor();
+	await clickUntil(page, 'li.right');
 });
 
 it(

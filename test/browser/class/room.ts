@@ -18,6 +18,16 @@ export const press = (page: Page, name: string | RegExp): Promise<void> =>
 export const says = (page: Page, selector: string, text: string): Promise<void> =>
 	expect.poll(async () => (await page.locator(selector).allTextContents()).join().replace(/\s+/g, ' ')).toContain(text);
 
+/** Presses the clicker as fast as it can, until the projector shows something. */
+export async function clickUntil(wall: Page, shown: string): Promise<void> {
+	const click = async (): Promise<boolean> => {
+		const isShown = (await wall.locator(shown).count()) > 0;
+		if (!isShown) await wall.keyboard.press('PageDown');
+		return isShown;
+	};
+	await expect.poll(click).toBe(true);
+}
+
 interface Room {
 	server: RunningClass;
 	/** The path of the class file. */

@@ -5,7 +5,7 @@ import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { projector } from '../../../src/languages/en/class/projector.ts';
 import { byTier } from '../../tiers.ts';
 import { axe, useSite } from '../support/site.ts';
-import { openRoom, press, says } from './room.ts';
+import { clickUntil, openRoom, press, says } from './room.ts';
 
 const site = useSite().withoutMotion();
 const NAMES = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eve'].slice(0, byTier(2, 5));
@@ -26,10 +26,7 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 		learners.push(page);
 	}
 	const all = learners.length;
-	const click = async (shown: string): Promise<void> => {
-		await wall.keyboard.press('PageDown');
-		await wall.waitForSelector(shown);
-	};
+	const click = (shown: string): Promise<void> => clickUntil(wall, shown);
 	const vote = async (page: Page, round: string, choice: number): Promise<void> => {
 		await says(page, '#vote', round);
 		await page.locator('#vote button').nth(choice).click();
@@ -37,7 +34,8 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 	const counts = async (): Promise<number[]> => (await wall.locator('.votes .count').allTextContents()).map(Number);
 	await says(wall, 'main', projector.joined(all));
 
-	await click('[data-phase=first] .premise');
+	await click('[data-phase=first]');
+	await says(learners[0]!, '#vote', 'If you cut its power');
 	for (const page of learners) await says(page, '#vote', t.live.vote.first);
 	await vote(learners[0]!, t.live.vote.first, 0);
 	await says(wall, 'main', projector.answered(1, all));
@@ -55,6 +53,7 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 	expect([await wall.locator('.votes').count(), await axe(learners[0]!)]).toEqual([0, []]);
 	await click('[data-phase=run]');
 	await learners[0]!.locator('#vote').waitFor({ state: 'detached' });
+	await click('[data-case=outcome]');
 	await click('[data-phase=result] li.right');
 	await site.picture(wall, 'votes/result');
 	expect((await counts()).slice(0, 4)).toEqual([Math.ceil(all / 2), 0, Math.floor(all / 2), all]);
@@ -70,8 +69,7 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 	// In the other polls, the room agrees, so the clicker goes straight to the simulation.
 	const polls = byTier(1, 3);
 	for (let poll = 0; poll < polls; poll++) {
-		while ((await wall.locator('[data-phase=first]').count()) === 0) await click('main:not([data-slide=loading])');
-		await wall.waitForSelector('.premise');
+		await click('[data-phase=first]');
 		await says(learners[0]!, '#vote', (await wall.locator('main h1').textContent())!.replace(/\s+/g, ' '));
 		for (const page of learners) await vote(page, t.live.vote.first, 0);
 		await says(wall, 'main', projector.answered(all, all));
@@ -80,5 +78,11 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 		await click('[data-phase=result]');
 		expect((await counts())[0]).toBe(all);
 	}
+
+	await click('[data-slide=title]');
+	const title = (await wall.locator('main h1').textContent())!;
+	await says(learners[0]!, '#live', t.live.activity(title));
+	await press(learners[0]!, t.live.openActivity);
+	await learners[0]!.waitForURL(`**/lesson/${byTier('first-swarm', 'swarm-replicas')}**`);
 	console.log(`${all} learners voted in ${polls + 1} polls`);
 });

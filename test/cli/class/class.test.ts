@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { handIn, LearnerClient, TeacherClient, type HelpState } from '../../../src/app/class/live/client.ts';
 import { SharedTable } from '../../../src/app/class/live/shared-table.ts';
-import { filesOf, type HelpRequest, type Work } from '../../../src/classroom/live-protocol.ts';
+import { filesOf, FREE_PLAY, type HelpRequest, type Work } from '../../../src/classroom/live-protocol.ts';
 import { groupByStep } from '../../../src/app/class/live/group-by-step.ts';
 import { signedFile } from '../../../src/classroom/progress/checksum.ts';
 import type { Attempts } from '../../../src/classroom/progress/progress-file.ts';
@@ -80,7 +80,8 @@ it("only the teacher can read results and lead the class, and only from the serv
 		['help?id=0'],
 		['helped', '0'],
 		['plan', 'name=A'],
-		['offer', STEP]
+		['offer', STEP],
+		['activity', STEP.lesson]
 	] as const) {
 		for (const key of ['', KEY, secret.slice(1)]) expect(await status(call, key, body)).toBe(403);
 		for (const headers of [{ origin: 'http://other.test' }, { host: 'other.test' }])
@@ -101,6 +102,17 @@ it('only the teacher opens a poll, it closes without a projector, and votes and 
 	expect([...new ClassFile(path).seats.values()][0]!.work).toEqual(voted);
 	vi.advanceTimersByTime(80_000);
 	expect(room.news(KEY).poll).toBeUndefined();
+});
+
+it("the room's activity is a lesson of the site or the sandbox, and ends without a projector", async () => {
+	const { secret } = room.file.head;
+	for (const body of ['unknown', STEP, 1]) expect(await status('activity', secret, body)).toBe(400);
+	for (const activity of [STEP.lesson, null, FREE_PLAY]) {
+		await status('activity', secret, activity);
+		expect(room.news(KEY).activity).toBe(activity ?? undefined);
+	}
+	vi.advanceTimersByTime(80_000);
+	expect(room.news(KEY).activity).toBeUndefined();
 });
 
 it('validates requests, and limits their size, their rate and the number of learners', async () => {

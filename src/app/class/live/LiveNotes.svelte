@@ -4,6 +4,7 @@
 	import { COURSE_TITLES, headOf } from '../../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { readPlan } from '../../../classroom/class-plan.ts';
+	import { FREE_PLAY } from '../../../classroom/live-protocol.ts';
 	import { currentLearner } from '../../storage/progress/learner.ts';
 	import type { Route } from '../../routing/route.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
@@ -14,6 +15,7 @@
 	import { downloadProgress } from '../learner/save-progress.ts';
 	import { LiveLearner } from './live-learner.svelte.ts';
 	import { preload } from './preload.ts';
+	import { room } from './room-activity.svelte.ts';
 	import Vote from './Vote.svelte';
 	import { teaching } from './live-teacher.svelte.ts';
 
@@ -36,6 +38,17 @@
 		const { title, steps } = headOf(entry, settings.language);
 		return { ...offer, title, stepTitle: steps.find(({ id }) => id === offer.step)?.title ?? title };
 	});
+	/** The room's activity, once the learner has opened or dismissed it. */
+	let closedActivity = $state<string>();
+	let activityTitle = $derived.by(() => {
+		const entry = course.entries.find(({ id }) => id === room.activity);
+		return entry && headOf(entry, settings.language).title;
+	});
+
+	function openActivity(): void {
+		if (room.activity === FREE_PLAY) app.go({ page: 'start' });
+		else app.lessons.resume(room.activity!);
+	}
 
 	function replace(route: Route): void {
 		router.write(route, 'replace');
@@ -67,6 +80,15 @@
 	$effect(() => {
 		const { offer, step } = liveLearner;
 		if (offer && offer.lesson === step?.lesson && offer.step === step.step) liveLearner.closeOffer();
+	});
+
+	$effect(() => {
+		room.activity = activeKey ? liveLearner.news?.activity : undefined;
+	});
+
+	$effect(() => {
+		const own = page === 'start' || page === 'sandbox' ? FREE_PLAY : liveLearner.step?.lesson;
+		if (!room.activity || room.activity === own) closedActivity = room.activity;
 	});
 
 	// A lesson that has become homework keeps running while the learner is in it.
@@ -110,6 +132,13 @@
 				<p>{t.offer(offered.title, offered.stepTitle)}</p>
 				<button class="button small" onclick={() => app.go({ page: 'lesson', lesson, step })}>{t.go}</button>
 				{@render dismiss(() => liveLearner.closeOffer())}
+			</div>
+		{:else if room.activity !== closedActivity && (activityTitle || room.activity === FREE_PLAY) && page !== 'class'}
+			<div class="note current">
+				<Icon name="flag" size={18} />
+				<p>{activityTitle ? t.activity(activityTitle) : t.freePlay}</p>
+				<button class="button small" onclick={openActivity}>{t.openActivity}</button>
+				{@render dismiss(() => (closedActivity = room.activity))}
 			</div>
 		{/if}
 		{#if activeKey && page !== 'class'}

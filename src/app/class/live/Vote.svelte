@@ -8,6 +8,7 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { LiveLearner } from './live-learner.svelte.ts';
+	import PollQuestion from './PollQuestion.svelte';
 
 	let { learner, poll, t }: { learner: LiveLearner; poll: Poll; t: LiveTexts['vote'] } = $props();
 	const { course, settings } = useApp();
@@ -33,7 +34,7 @@
 		<Icon name="question" size={18} />
 		<p id="vote-question">
 			<strong>{poll.round === 1 ? t.first : t.second}</strong>
-			<span lang={lesson.language}>{@html question.ask}</span>
+			<span lang={lesson.language}><PollQuestion {step} {question} /></span>
 		</p>
 		<div class="choices">
 			{#each shownOrder(question, lesson, answerKey(step, question)) as index, i (index)}

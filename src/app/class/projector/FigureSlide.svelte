@@ -71,7 +71,7 @@
 	{#if player && words}
 		<div class="controls"><Controls {player} {words} /></div>
 		<div class="commands"><Commands {player} {words} /></div>
-		<div class="picture" style:--unzoom={1 / settings.scale}><Stage {player} still={undefined} fills /></div>
+		<div class="picture"><Stage {player} still={undefined} fills /></div>
 		<p>
 			<strong role="status">
 				{#if player.state === 'ended'}<Coded text={player.result?.result || slide.figure.caption} />
@@ -135,10 +135,5 @@
 		display: grid;
 		flex: 1;
 		min-height: 0;
-	}
-
-	/* The stage scales the diagram, so what's sized in rem mustn't grow with the page as well. */
-	.picture :global(.page-sized) {
-		zoom: var(--unzoom);
 	}
 </style>

@@ -7,12 +7,16 @@
 	import type { Poll } from '../../../classroom/live-protocol.ts';
 	import { countVotes, hasVoted, isAgreed, sumOf, votersIn, type PollRun } from '../../../classroom/votes.ts';
 	import { printedAnswer } from '../../../core/lesson/questions/printed-answer.ts';
+	import { Player } from '../../cluster/film/player.svelte.ts';
+	import { Reel } from '../../cluster/film/reel.ts';
 	import SceneDiagram from '../../cluster/film/SceneDiagram.svelte';
 	import Screen from '../../cluster/film/Screen.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
+	import PollQuestion from '../live/PollQuestion.svelte';
 	import { POLL } from './address.ts';
 	import Card from './Card.svelte';
-	import { PollFilm } from './poll-film.svelte.ts';
+	import { afterClick, CASE_WAIT_MS, type PollState } from './poll-clicks.ts';
+	import { terminalRows } from './poll-film.ts';
 	import { showPoll } from './poll-runs.ts';
 	import PollChoices from './PollChoices.svelte';
 	import { useProjection } from './projection.svelte.ts';
@@ -21,15 +25,43 @@
 	let { slide }: { slide: SlideOf<'poll'> } = $props();
 	const settings = useSettings();
 	const projection = useProjection();
-	const { show, feed } = projection;
-	const { lesson, step, question } = untrack(() => slide);
+	const { show, feed, cases } = projection;
+	const poll = untrack(() => slide);
+	const { lesson, step, question } = poll;
 	const { language } = lesson;
-	const film = new PollFilm(untrack(() => slide));
 	let { t } = $derived(projection);
 	let { learners } = $derived(feed);
-	let { player, premise } = $derived(film);
-	let phase = $derived(show.click === POLL.run && !player ? POLL.result : show.click);
+	let film = $derived(cases.of(poll));
+	let player = $derived(film ? new Player(film) : undefined);
+	/** The cluster as it is when the question is asked. */
+	let premise = $derived.by(() => {
+		const reel = film && new Reel(film);
+		return reel?.sceneAt(reel.endOf(0));
+	});
+	let rows = $derived(film ? terminalRows(film) : 0);
+	let phase = $derived(show.click === POLL.run && film === null ? POLL.result : show.click);
 	let isVoting = $derived(phase < POLL.run);
+	let isRevealed = $derived(phase === POLL.result);
+	let isOverdue = $state(false);
+	let filmState = $derived.by((): PollState['film'] => {
+		if (!player) return film === null || isOverdue ? 'none' : 'coming';
+		const { answers, picture } = player.shot;
+		return answers && 'to' in picture && player.scene.now >= picture.to.t ? 'outcome' : 'ready';
+	});
+	/** When the room last got something new to look at. */
+	let shownAt = 0;
+	let hasWaited = $state(false);
+
+	$effect(() => {
+		void [phase, filmState];
+		shownAt = performance.now();
+		hasWaited = false;
+	});
+
+	onMount(() => {
+		const timer = setTimeout(() => (isOverdue = true), CASE_WAIT_MS);
+		return () => clearTimeout(timer);
+	});
 
 	let run = $state.raw<PollRun>();
 	$effect.pre(() => {
@@ -51,10 +83,10 @@
 	let rounds = $derived(
 		([1, 2] as const).map((round) => countVotes(pollOf(round), lesson, question.choices.length, learners ?? []))
 	);
+	let isAwaited = $derived(votersIn(pollOf(1), learners ?? []).length > 0 && sumOf(rounds[0]!) === 0);
 	let status = $derived.by(() => {
 		if (!isVoting) return '';
-		const count = learners ? t.answered(sumOf(rounds[phase]!), votersIn(pollOf(1), learners).length) : t.hands;
-		return ` · ${count}`;
+		return learners ? t.answered(sumOf(rounds[phase]!), votersIn(pollOf(1), learners).length) : t.hands;
 	});
 
 	$effect(() => {
@@ -74,37 +106,60 @@
 	onMount(() =>
 		show.intercept((by) => {
 			if (by < 0) return false;
-			if (phase === POLL.result) show.turn(1);
-			else if (phase === POLL.first && !isAgreed(rounds[0]!)) show.click = POLL.second;
-			else show.click = isVoting && player ? POLL.run : POLL.result;
+			const next = afterClick({
+				phase,
+				film: filmState,
+				shownMs: performance.now() - shownAt,
+				isAwaited,
+				isAgreed: isAgreed(rounds[0]!)
+			});
+			if (next === 'wait') hasWaited = true;
+			else if (next === 'leave') show.turn(1);
+			else if (next === 'outcome') player!.seek(Infinity);
+			else show.click = next;
 			return true;
 		})
 	);
 </script>
 
-<div class="poll" data-phase={Object.keys(POLL)[phase]}>
+<div class="poll" data-phase={Object.keys(POLL)[phase]} data-case={filmState}>
 	{#if phase === POLL.run && player}
-		<Screen scene={player.scene} {language} rate={player.isPlaying ? 1 : 0} asText={settings.asText} isAnnounced />
+		<Screen
+			scene={player.scene}
+			{language}
+			rate={player.isPlaying ? 1 : 0}
+			asText={settings.asText}
+			{rows}
+			isAnnounced
+		/>
 	{:else}
-		{#if isVoting && premise}
+		{#if !isRevealed && film !== null}
 			<div class="premise">
-				<SceneDiagram
-					scene={premise}
-					{language}
-					rate={0}
-					asText={settings.asText}
-					size={undefined}
-					hasTerminal={false}
-				/>
+				{#if premise}
+					<SceneDiagram
+						scene={premise}
+						{language}
+						rate={0}
+						asText={settings.asText}
+						size={undefined}
+						hasTerminal={false}
+					/>
+				{:else}
+					<p role="status">{isOverdue ? t.overdue : t.coming}</p>
+				{/if}
 			</div>
 		{/if}
-		<Card topic="{step.title}{status}">
-			<h1 lang={language}>{@html question.ask}</h1>
-			<PollChoices {slide} isRevealed={!isVoting} rounds={isVoting ? [] : rounds} />
+		<Card topic={isRevealed ? step.title : ''}>
+			<h1 lang={language}><PollQuestion {step} {question} /></h1>
+			<PollChoices {slide} {isRevealed} rounds={isRevealed ? rounds : []} />
 			<p class="below" class:again={phase === POLL.second} role="status">
-				{#if !isVoting}<span lang={language}>{@html printedAnswer(question.choices).because}</span>
-				{:else if phase === POLL.second}{sumOf(rounds[0]!) > 0 ? t.split : t.maybeSplit}
-				{:else}{t.alone}{/if}
+				{#if isRevealed}<span lang={language}>{@html printedAnswer(question.choices).because}</span>
+				{:else if isVoting}
+					{#if phase === POLL.second}{sumOf(rounds[0]!) > 0 ? t.split : t.maybeSplit}
+					{:else}{hasWaited && isAwaited ? t.arriving : t.alone}{/if}
+					{#if film !== null && phase === POLL.first}{t.thenCase}{/if}
+					<b>{status}</b>
+				{/if}
 			</p>
 		</Card>
 	{/if}
@@ -112,6 +167,9 @@
 
 <style>
 	.poll {
+		--caption-size: 1.4rem;
+		--terminal-size: 1.05rem;
+
 		display: flex;
 		flex: 1;
 		flex-direction: column;
@@ -120,12 +178,25 @@
 
 	.premise {
 		position: relative;
-		flex: 0 0 36%;
+		display: grid;
+		flex: 0 0 66%;
+		place-items: center;
 		border-bottom: 1px solid var(--line);
 	}
 
+	.premise p {
+		padding-inline: 5%;
+		font-size: 1.5rem;
+		text-align: center;
+	}
+
+	.premise + :global(.card) {
+		gap: 0.4em;
+		padding: 0.4rem 3%;
+	}
+
 	h1 {
-		--heading: 1.15em;
+		--heading: 1em;
 	}
 
 	.below {
@@ -134,7 +205,13 @@
 
 	.again {
 		color: var(--honey-ink);
-		font-size: 1em;
 		font-weight: 650;
+	}
+
+	b {
+		float: right;
+		margin-left: 1em;
+		color: var(--honey-ink);
+		font-weight: 600;
 	}
 </style>

@@ -1,6 +1,7 @@
 <!-- @component The projector's current slide and its bar. It handles the clicker, and keeps the place in the address. -->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
+	import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 	import { isProjectorHash } from '../../routing/projector-address.ts';
 	import { initialLanguage, isTheme } from '../../settings/settings.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
@@ -28,6 +29,13 @@
 	let { t } = $derived(projection);
 	let { part, slide, click } = $derived(show);
 	let topic = $derived(part.kind === 'activity' ? part.title : '');
+	/** The space in which a film's diagram is laid out, in px. It's enlarged to the window, for the back row. */
+	const LAYOUT = { width: 640, height: 360 };
+	let zoom = $derived(
+		settings.asText
+			? 1
+			: Math.max(1, Math.min(innerWidth.current! / LAYOUT.width, innerHeight.current! / LAYOUT.height))
+	);
 	let ownLanguage = $state(initialLanguage());
 	let language = $derived(feed.plan?.language ?? ownLanguage);
 
@@ -94,6 +102,8 @@
 	{/if}
 	<main
 		id="projector"
+		style:--diagram-zoom={zoom}
+		style:--unzoom={settings.asText ? 1 : 1 / settings.scale}
 		data-slide={projection.interruption ? 'interruption' : projection.isReady ? slide.kind : 'loading'}
 	>
 		{#if projection.interruption}
@@ -135,6 +145,15 @@
 		color: inherit;
 		text-decoration: none;
 		pointer-events: none;
+	}
+
+	main:is([data-slide='poll'], [data-slide='watch']) :global(:has(> [data-diagram])) {
+		zoom: var(--diagram-zoom);
+	}
+
+	/* Diagrams on slides are enlarged as a whole, so what's sized in rem mustn't grow with the page as well. */
+	main:not([data-slide='interruption']) :global(.page-sized) {
+		zoom: var(--unzoom);
 	}
 
 	.answer {

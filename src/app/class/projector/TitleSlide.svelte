@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { assignmentOf, writePlan } from '../../../classroom/class-plan.ts';
 	import { isLocalAddress, linkForHome } from '../../../classroom/homework-link.ts';
+	import { FREE_PLAY } from '../../../classroom/live-protocol.ts';
 	import { lessons } from '../../catalog/site-index.ts';
 	import { writeRoute } from '../../routing/route.ts';
 	import { siteAddress } from '../../routing/site-address.ts';
@@ -14,24 +15,31 @@
 	import LargeLink from './LargeLink.svelte';
 	import type { Part } from './parts.ts';
 	import { useProjection } from './projection.svelte.ts';
+	import { workingMinutes } from './slides.ts';
 
 	let { part }: { part: Part } = $props();
 	const settings = useSettings();
 	const projection = useProjection();
 	let { t } = $derived(projection);
 	let { plan, learners } = $derived(projection.feed);
-	const { show } = projection;
+	const { show, feed } = projection;
 	let { lesson } = $derived(show);
 	let hasFilm = $derived(show.slides.some(({ kind }) => kind === 'watch'));
 	let assignment = $derived(assignmentOf(plan));
 	let classLink = $derived(siteAddress() + (plan ? writeRoute({ page: 'class', link: writePlan(plan) }) : ''));
 	/** A live class takes everybody from its start page to the form for joining. */
 	let joinLink = $derived(liveClass ? siteAddress() : classLink);
+	let minutes = $derived(part.kind === 'activity' && part.minutes ? workingMinutes(part.minutes, show.slides) : 0);
+
+	$effect(() => {
+		if (part.kind === 'activity') feed.activity = part.sandbox ? FREE_PLAY : part.lesson;
+		return () => (feed.activity = undefined);
+	});
 
 	const titleOf = (id: string): string => lessons.find((one) => one.id === id)?.title[settings.language] ?? id;
 </script>
 
-<Card topic={part.kind === 'activity' && part.minutes ? settings.t.top.minutes(part.minutes) : ''}>
+<Card topic={minutes > 0 ? settings.t.top.minutes(minutes) : ''}>
 	{#if part.kind === 'activity'}
 		<h1>{part.title}</h1>
 		{#if lesson}
@@ -40,6 +48,8 @@
 			{#if hasFilm}
 				<p><button class="button" onclick={() => show.goTo(part.id, 'watch')}><Icon name="play" />{t.film}</button></p>
 			{/if}
+		{:else if part.sandbox}
+			<p><Coded text={part.sandbox} /></p>
 		{:else if part.lesson}
 			<p role="alert">{t.notLoaded}</p>
 		{/if}

@@ -7,7 +7,7 @@ import { teaching } from '../live/live-teacher.svelte.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 
-/** How often an open poll is sent again, in ms. The server forgets it when it restarts, or when the projector is closed. */
+/** How often a poll or an activity is sent again, in ms. The server forgets them when it or the projector stops. */
 const REPEAT_MS = 2000;
 
 /** What the projector knows about the class: from the server in a live class, and otherwise from the class page. */
@@ -26,8 +26,10 @@ export class ClassFeed {
 	);
 	/** The poll that learners can vote in. */
 	poll: Poll | undefined;
-	/** The poll that the server has confirmed last, as JSON, and when. */
-	private sent = { poll: 'null', at: 0 };
+	/** See `ClassStatus.activity`. */
+	activity: string | undefined;
+	/** What the server has confirmed last, as JSON, and when. */
+	private readonly sent = { poll: { json: 'null', at: 0 }, activity: { json: 'null', at: 0 } };
 
 	/** Starts following the class, and returns a function that stops. */
 	connect(): () => void {
@@ -43,14 +45,15 @@ export class ClassFeed {
 			if (isTeacher) this.away = client.results?.away.join() ?? '';
 			this.isLost = client.failure !== undefined;
 			this.isReady = true;
-			if (isTeacher && !this.isLost) await this.sendPoll(client);
+			if (isTeacher && !this.isLost) await Promise.all([this.send('poll', client), this.send('activity', client)]);
 		});
 	}
 
-	private async sendPoll(client: TeacherClient): Promise<void> {
-		const poll = JSON.stringify(this.poll ?? null);
-		if (poll === this.sent.poll && (!this.poll || performance.now() - this.sent.at < REPEAT_MS)) return;
-		if (await client.request('poll', poll)) this.sent = { poll, at: performance.now() };
+	private async send(name: 'poll' | 'activity', client: TeacherClient): Promise<void> {
+		const json = JSON.stringify(this[name] ?? null);
+		const last = this.sent[name];
+		if (json === last.json && (!this[name] || performance.now() - last.at < REPEAT_MS)) return;
+		if (await client.request(name, json)) this.sent[name] = { json, at: performance.now() };
 	}
 
 	private followStorage(): () => void {

@@ -1,8 +1,8 @@
 import { assignmentOf, type ClassPlan } from '../../../classroom/class-plan.ts';
-import type { PlanSlot, ReadyPlan } from '../../catalog/ready-plan.ts';
+import { JOIN, type PlanSlot, type ReadyPlan } from '../../catalog/ready-plan.ts';
 
 /** A lesson, a talk or a break. It leaves out the plan's notes for the teacher. */
-export interface Activity extends Pick<PlanSlot, 'id' | 'title' | 'vote' | 'figures'> {
+export interface Activity extends Pick<PlanSlot, 'id' | 'title' | 'vote' | 'review' | 'sandbox' | 'figures'> {
 	kind: 'activity';
 	lesson?: string | undefined;
 	minutes?: number;
@@ -26,18 +26,20 @@ export function partsOf(
 	isPreview = false
 ): Part[] {
 	const assigned = assignmentOf(plan)?.lessons ?? [];
-	const planned = ready?.days.flat() ?? [];
+	const planned = ready?.days.flat().filter(({ id }) => id !== JOIN) ?? [];
 	const slotOf = (id: string): PlanSlot | undefined => planned.find(({ lesson }) => lesson === id);
 	const all = ready ? planned.flatMap(({ lesson }) => lesson ?? []) : titles.keys();
 	const taught = [...new Set(plan?.lessons.length && !isPreview ? plan.lessons : all)].filter((id) => titles.has(id));
 
-	const fromSlot = ({ id, title, lesson, minutes, vote, figures, discuss }: PlanSlot): Activity => ({
+	const fromSlot = ({ id, title, lesson, minutes, vote, review, sandbox, figures, discuss }: PlanSlot): Activity => ({
 		kind: 'activity',
 		id,
 		title,
 		lesson,
 		minutes,
 		vote,
+		review,
+		sandbox,
 		figures,
 		discuss,
 		isAssigned: assigned.includes(lesson ?? '')
@@ -54,7 +56,7 @@ export function partsOf(
 	);
 	// The last part has one ID, so that homework which is set at the end of the class appears at once.
 	return [
-		{ kind: 'join', id: '_join' },
+		{ kind: 'join', id: JOIN },
 		...activities,
 		...waiting,
 		{ kind: assigned.length > 0 ? 'homework' : 'end', id: '_end' }

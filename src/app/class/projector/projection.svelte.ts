@@ -10,12 +10,15 @@ import { READY_PLANS } from '../ready-plans/plans.ts';
 import { convertClick, type ProjectorAddress } from './address.ts';
 import { ClassFeed } from './class-feed.svelte.ts';
 import { partsOf } from './parts.ts';
+import { PollCases } from './poll-cases.svelte.ts';
+import { slidesOf } from './slides.ts';
 import { Slideshow } from './slideshow.svelte.ts';
 import { PROJECTOR_TEXTS } from './texts.ts';
 
 /** The state of the projector's window. Create it in a component. */
 export class Projection {
 	readonly feed = new ClassFeed();
+	readonly cases = new PollCases();
 	/** The fragment of the route that interrupts the plan, if any. */
 	interruption = $state<string>();
 	/** The ID of a ready plan that's shown instead of the class's own. */
@@ -35,6 +38,7 @@ export class Projection {
 		const { feed } = this;
 		$effect(() => feed.connect());
 		$effect(() => this.loadNearby());
+		$effect(() => this.prepareCases());
 		$effect(() => {
 			if (feed.plan?.ready === this.preview) this.preview = undefined;
 		});
@@ -81,6 +85,20 @@ export class Projection {
 	step(by: -1 | 1): void {
 		if (this.interruption) this.interruption = undefined;
 		else if (this.isReady) this.show.step(by);
+	}
+
+	/** Prepares the case of the current poll, and of the next one that the clicker comes to in this part or the next. */
+	private prepareCases(): void {
+		const { part, slide, slides } = this.show;
+		const following = this.parts[this.parts.indexOf(part) + 1];
+		const lesson =
+			following?.kind === 'activity' && this.loaded.get(`${following.lesson}/${this.app.settings.language}`);
+		const later = [
+			...slides.slice(slides.findIndex(({ id }) => id === slide.id) + 1),
+			...(lesson ? slidesOf(following, lesson) : [])
+		];
+		const next = later.filter((one) => one.kind === 'poll').find(({ isOnRequest }) => !isOnRequest);
+		this.cases.prepare(slide.kind === 'poll' ? slide : undefined, next);
 	}
 
 	/** Loads the lessons of the current part and its neighbours, so that the clicker doesn't have to wait. */

@@ -23,6 +23,7 @@ export function slidesOf(part: Part, lesson: Lesson | undefined): Slide[] {
 		figure.rounds.map((setting, round): Slide => ({
 			kind: 'figure',
 			id: figureSlideId(figure.id, round),
+			isOnRequest: figure.isOptional === true,
 			figure,
 			setting
 		}))
@@ -31,14 +32,24 @@ export function slidesOf(part: Part, lesson: Lesson | undefined): Slide[] {
 	if (part.isAssigned) return [title, ...discussion(part)];
 	if (!part.lesson) return [title, ...figures, ...discussion(part)];
 	const own = lesson && !lesson.incident && !lesson.project ? lesson : undefined;
-	const polls = own?.steps.filter((step) => !step.challenge).flatMap((step) => pollsOf(own, step)) ?? [];
-	const opening = polls.filter(({ step }) => step.id === part.vote).slice(0, 1);
+	const polls = own?.steps.flatMap((step) => pollsOf(own, step)) ?? [];
+	const named = (steps: readonly string[] = []): SlideOf<'poll'>[] =>
+		[...new Set(steps)].flatMap((id) => polls.find(({ step }) => step.id === id) ?? []);
+	const [opening, closing] = [named(part.vote), named(part.review)];
+	const isChosen = opening.length > 0 || part.review !== undefined;
 	const others = polls
-		.filter((poll) => poll !== opening[0])
-		.map((poll) => ({ ...poll, isOnRequest: opening.length > 0 }));
+		.filter((poll) => !opening.includes(poll) && (!poll.step.challenge || closing.includes(poll)))
+		.map((poll) => ({ ...poll, isOnRequest: isChosen && !closing.includes(poll) }));
 	// Figures and discussions come after the polls, because they can give an answer away.
 	return [...opening, title, ...(own ? filmOf(own) : []), ...others, ...figures, ...discussion(part)];
 }
+
+/** The minutes that a slide takes. A poll has a vote, a talk with a neighbour, a second vote, its case and the answer. */
+const MINUTES: Readonly<Record<Slide['kind'], number>> = { title: 0, watch: 0, poll: 2.5, figure: 0.5, discuss: 1 };
+
+/** Returns how many of a part's minutes are left for its title slide, at which learners work. */
+export const workingMinutes = (minutes: number, slides: readonly Slide[]): number =>
+	Math.floor(slides.reduce((left, { kind, isOnRequest }) => left - (isOnRequest ? 0 : MINUTES[kind]), minutes));
 
 /** Returns how far a slide goes: 1 if a click reveals an answer, the last phase for a poll, and the last step's index for a film. */
 export function lastClickOf(slide: Slide): number {

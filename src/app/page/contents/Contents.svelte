@@ -15,6 +15,7 @@
 	import { INCIDENT_TEXTS } from '../../catalog/incidents.ts';
 	import { isReadyFor, overview, type LessonRow } from '../../catalog/overview.ts';
 	import { loadGlossary } from '../../catalog/site-index.ts';
+	import { room } from '../../class/live/room-activity.svelte.ts';
 	import { suggestLessons } from './suggestions.ts';
 	import { storedWork } from './stored-work.ts';
 	import Credit from './Credit.svelte';
@@ -32,7 +33,7 @@
 	let isCoreFinished = $derived(hasFinishedCore(course.entries, (id) => saved[id]));
 	let stages = $derived(stagesOf(chapters, settings.language, settings.t.home.core, isCoreFinished));
 	let works = $derived(storedWork(course.entries, saved, saving.worlds));
-	let { next, step, isReturning } = $derived(suggestLessons(course.entries, stages, last, works));
+	let { next, step, isReturning } = $derived(suggestLessons(course.entries, stages, last, works, room.activity));
 	let here = $derived(stageWith(stages, next));
 	/** The incidents that are also listed after their lesson, because the learner has prepared for them. */
 	let prepared = $derived(

@@ -6,6 +6,7 @@
 	import { MediaQuery } from 'svelte/reactivity';
 	import { hasFinishedCore } from '../../catalog/course-route.ts';
 	import { liveClass } from '../../class/live/lazy.ts';
+	import { room } from '../../class/live/room-activity.svelte.ts';
 	import { overview } from '../../catalog/overview.ts';
 	import { PRACTICE_TEXTS } from '../../catalog/practice-texts.ts';
 	import { PRACTICE_STEP, writeRoute } from '../../routing/route.ts';
@@ -33,7 +34,7 @@
 	let stages = $derived(stagesOf(chapters, settings.language, t.core, isCoreFinished));
 	let works = $derived(storedWork(app.course.entries, saved, saving.worlds));
 	let { next, step, isReturning, others, following } = $derived(
-		suggestLessons(app.course.entries, stages, last, works)
+		suggestLessons(app.course.entries, stages, last, works, room.activity)
 	);
 	/** The lessons that everybody takes. */
 	let main = $derived(stages.filter(({ optional }) => !optional).flatMap(({ rows }) => rows));
@@ -56,8 +57,8 @@
 	let sandbox = $derived(saving.worlds.of('')[0]);
 	let classwork = $derived(app.course.assignment && app.views.classwork.current);
 	const oneColumn = new MediaQuery('(max-width: 999.98px)');
-	/** In a single column, newcomers see the tour first. Everybody else has work to continue. */
-	let isTourFirst = $derived(oneColumn.current && !isReturning && !app.course.assignment);
+	/** In a single column, newcomers see the tour first. Everybody else has work to continue, or a class to follow. */
+	let isTourFirst = $derived(oneColumn.current && !isReturning && !app.course.assignment && !liveClass);
 </script>
 
 <svelte:document onvisibilitychange={() => (now = Date.now())} />

@@ -9,7 +9,7 @@ export interface Suggestions {
 	next: LessonRow | undefined;
 	/** The index of the step at which to continue, if `next` is unfinished work. */
 	step?: number;
-	/** True if the learner has begun or finished a lesson. */
+	/** True if the learner has begun or finished a lesson, or their class is working on one. */
 	isReturning: boolean;
 	/** The other unfinished lessons, most recent first. */
 	others: LessonRow[];
@@ -20,12 +20,14 @@ export interface Suggestions {
 /**
  * Chooses the lessons to suggest on the start and contents pages. Unfinished work takes priority.
  * @param last ID of the most recently visited lesson, if any
+ * @param taught ID of the lesson that a live class is working on, which comes first unless the learner has finished it
  */
 export function suggestLessons(
 	course: readonly CourseEntry[],
 	stages: readonly StageView[],
 	last: string | undefined,
-	works: readonly SavedWork[]
+	works: readonly SavedWork[],
+	taught?: string
 ): Suggestions {
 	const rowOf = (id?: string): LessonRow | undefined => stages.flatMap(({ rows }) => rows).find((row) => row.id === id);
 	const progressOf = (id: string) => works.find(({ entry }) => entry.id === id)?.progress;
@@ -34,7 +36,9 @@ export function suggestLessons(
 	const next = rowOf(nextLesson(course, progressOf, current)?.id);
 
 	const unfinished = unfinishedWork(works, last).flatMap((id) => rowOf(id) ?? []);
-	const [open, ...others] = unfinished;
+	const due = ended.some((id) => id === taught) ? undefined : rowOf(taught);
+	if (due && !unfinished.includes(due)) return { next: due, isReturning: true, others: unfinished };
+	const [open, ...others] = due ? [due, ...unfinished.filter((row) => row !== due)] : unfinished;
 	if (!open) return { next, isReturning: ended.length > 0, others };
 	const step = open.cells.findIndex(({ id }) => id === progressOf(open.id)?.step);
 	const following = ended.length > 0 && next && !unfinished.includes(next) ? next : undefined;

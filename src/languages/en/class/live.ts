@@ -20,6 +20,9 @@ export const liveTexts = {
 	startHomework: 'Start the homework',
 	offer: (title: string, step: string): string => `Your teacher is asking everyone to go to "${step}" in ${title}.`,
 	go: 'Go there',
+	activity: (title: string): string => `The class is working on "${title}" now.`,
+	freePlay: "It's time for free play in the sandbox.",
+	openActivity: 'Open it',
 	trouble: {
 		lost: "Can't reach your teacher's computer. Keep working, but don't reload this page. It will catch up by itself.",
 		refused: "Your teacher's computer isn't accepting your progress. Open the class link again.",

@@ -16,6 +16,8 @@ export const ready = {
 	start: 'Start',
 	activity: 'Activity',
 	figures: 'Figure to project',
+	optional: "(if there's time)",
+	polls: (count: number): string => (count === 1 ? '1 poll' : `${count} polls`),
 	discuss: 'What to discuss',
 	stuck: 'Where people get stuck',
 	homework: 'Homework, which you can set on the class page:',

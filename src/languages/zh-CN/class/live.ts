@@ -16,6 +16,9 @@ export const liveTexts: LiveTexts = {
 	startHomework: '开始做作业',
 	offer: (title, step) => `老师让大家转到《${title}》的“${step}”。`,
 	go: '转到这一步',
+	activity: (title) => `现在大家在学《${title}》。`,
+	freePlay: '现在是自由探索时间，去沙盒里试试吧。',
+	openActivity: '打开',
 	trouble: {
 		lost: '暂时连不上教师机。你可以接着做，但不要刷新页面，连上后进度会自动同步。',
 		refused: '进度同步失败，重新打开班级链接试试。',

@@ -16,6 +16,8 @@ export const ready: typeof english = {
 	start: '时间',
 	activity: '教学内容',
 	figures: '投影演示',
+	optional: '（时间充裕时选用）',
+	polls: (count) => `${count} 次投票`,
 	discuss: '课堂讨论',
 	stuck: '难点与易错点',
 	homework: '课后作业（可在“作业”中一键布置）：',

@@ -37,16 +37,32 @@ const stages = (kept: Record<string, Progress>, last?: string, course = COURSE):
 		'en',
 		{ title: 'Core', summary: '' }
 	);
-const choices = (kept: Record<string, Progress>, last?: string, course = COURSE) =>
+const choices = (kept: Record<string, Progress>, last?: string, course = COURSE, taught?: string) =>
 	suggestLessons(
 		course,
 		stages(kept, last, course),
 		last,
-		course.flatMap((entry) => (kept[entry.id] ? { entry, progress: kept[entry.id]!, log: {}, savedAt: undefined } : []))
+		course.flatMap((entry) =>
+			kept[entry.id] ? { entry, progress: kept[entry.id]!, log: {}, savedAt: undefined } : []
+		),
+		taught
 	);
 
 test('a newcomer begins with the first lesson', () => {
 	expect(choices({})).toMatchObject({ next: { id: 'first' }, isReturning: false });
+});
+
+test("the lesson that a live class is working on comes first, until it's finished", () => {
+	const first = at('b', 'a');
+	const inClass = (kept: Record<string, Progress>) => choices(kept, 'first', COURSE, 'two');
+	expect(inClass({})).toMatchObject({ next: { id: 'two' }, isReturning: true });
+	expect(inClass({ first })).toMatchObject({ next: { id: 'two' }, others: [{ id: 'first' }] });
+	expect(inClass({ first, two: at('b', 'a') })).toMatchObject({
+		next: { id: 'two' },
+		step: 1,
+		others: [{ id: 'first' }]
+	});
+	expect(inClass({ first, two: at('b', 'a', 'b') }).next!.id).toBe('first');
 });
 
 test('in a course without stages, each chapter is a stage', () => {
