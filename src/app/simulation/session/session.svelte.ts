@@ -270,7 +270,8 @@ export class Session {
 			return this.idle(recording);
 		}
 		this.onRisk();
-		const firstStep = (this.facts.firstStep = lesson ? this.firstStep() : 0);
+		this.facts.firstStep = lesson ? this.firstStep() : 0;
+		const firstStep = Math.max(this.facts.firstStep, step ?? 0);
 		const machines = await this.call('start', {
 			...this.initial,
 			...(firstStep > 0 && { firstStep }),

@@ -133,7 +133,7 @@ export interface StartRequest {
 	lesson?: Lesson;
 	/** The index of the lesson step to start at. Earlier steps are autoplayed. */
 	step?: number;
-	/** The index of an embed's first step. The terminals show nothing from the steps before it. */
+	/** The index of the first step that the learner sees. The terminals show nothing from the steps before it. */
 	firstStep?: number;
 	playing: boolean;
 	speed: number;
