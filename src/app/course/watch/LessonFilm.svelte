@@ -74,7 +74,7 @@
 					>
 				</div>
 			{/if}
-			<p class="aside" class:visually-hidden={answer === undefined && !player.isOver} role="status">
+			<p class="aside" class:visually-hidden={!player.shot.answers && !player.isOver} role="status">
 				{#if answer !== undefined}
 					{@const isRight = answers.includes(player.choice ?? '')}
 					{@const all = answers.join(' / ')}
@@ -127,6 +127,7 @@
 	}
 
 	.aside {
+		min-height: 1lh;
 		margin: 0;
 		color: var(--ink-2);
 		font-size: max(0.8125rem, 0.8em);
