@@ -194,7 +194,7 @@ describe('without a mouse', () => {
 		await typeLine(page, 'docker swarm init');
 		await expect.poll(heard).toContain(en.live.next);
 		expect(await heard()).toMatch(
-			/^mgr1: Swarm initialized.* SWMTKN-1-\w{4}… .*instructions\.\sGoal reached[^]*Step complete/m
+			/^mgr1: Swarm initialized.* SWMTKN-1-\w{4}… .*instructions\.\s(mgr1 created a new swarm[^.]*\.\s)?Goal reached[^]*Step complete/m
 		);
 		await typeLine(page, 'docker node ls');
 		await expect.poll(heard).toMatch(/^mgr1: ID, HOSTNAME, .* mgr1, Ready, Active, Leader/m);

@@ -70,7 +70,8 @@ export class NewsSpeaker {
 	/** While a command's result is awaited, news waits too. */
 	hold(isHeld: boolean): void {
 		this.isHeld = isHeld;
-		this.speak();
+		// The command's end may change the line in this very frame.
+		this.waiting ??= this.speakIn(0);
 	}
 
 	stop(): void {

@@ -74,5 +74,18 @@ it("keeps a milestone until a command's result has been read, but only the last 
 	}
 	expect(heard).toEqual([]);
 	speaker.hold(false);
+	vi.advanceTimersByTime(1);
 	expect(heard).toEqual(['elected\nrunning']);
+});
+
+it("drops a sentence that the command's end has outdated", () => {
+	const heard: string[] = [];
+	const speaker = new NewsSpeaker((text) => heard.push(text), '');
+	speaker.hold(true);
+	speaker.show('starting');
+	vi.advanceTimersByTime(5000);
+	speaker.hold(false);
+	speaker.show('started');
+	vi.advanceTimersByTime(5000);
+	expect(heard).toEqual(['started']);
 });
