@@ -173,7 +173,6 @@ it('the network is cut with a finger by picking the sides', { tags: 'full' }, as
 	await showPane(page, 'diagram');
 	const worker = page.locator('.focus [data-machine=wrk1]').first();
 	await worker.tap();
-	await worker.tap();
 	await page.getByRole('menuitem', { name: t.others }).tap();
 	await page.getByRole('menuitem', { name: t.split }).tap();
 	const dialog = page.getByRole('dialog', { name: t.choose });
@@ -232,8 +231,6 @@ describe('a custom fault value', () => {
 		const page = await sandbox({ ...PHONE, locale: 'zh-CN' });
 		await showPane(page, 'diagram');
 		const worker = page.locator('.focus [data-machine=wrk1]').first();
-		// Tap twice: the first tap shows an explanation, and the second opens the menu.
-		await worker.tap();
 		await worker.tap();
 		await page.getByRole('menuitem', { name: zh.others }).tap();
 		await page.getByRole('menuitem', { name: zh.more }).tap();
