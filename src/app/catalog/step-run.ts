@@ -1,4 +1,4 @@
-import { isSameCommand } from '../../core/lesson/script/placeholders.ts';
+import { isSameCommand } from '../../core/lesson/script/same-command.ts';
 import type { Step } from '../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../core/view/cluster.ts';
 

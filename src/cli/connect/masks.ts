@@ -1,7 +1,7 @@
 import type { Explanation } from '../../core/lesson/explain/explain-goal.ts';
 import type { Observation } from '../../core/lesson/explain/observation.ts';
 import { encodeMessage, type FromServer } from '../../common/connect-protocol.ts';
-import { isSameCommand } from '../../core/lesson/script/placeholders.ts';
+import { isSameCommand } from '../../core/lesson/script/same-command.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';

@@ -1,4 +1,4 @@
-import { isSameCommand } from '../lesson/script/placeholders.ts';
+import { hasCommand } from '../lesson/script/same-command.ts';
 import { solutionOf, type Lesson, type Step } from '../lesson/lesson-types.ts';
 import type { LessonState } from '../lesson/run/runner.ts';
 import type { Input } from '../world/recording.ts';
@@ -62,7 +62,5 @@ function playedSteps(lesson: Lesson, inputs: readonly Input[], reachedAt: readon
 function isSolutionLine(input: Input, { steps }: Lesson, index: number): boolean {
 	const line = input.type === 'key' ? WHOLE_LINE.exec(input.data)?.[1]?.replaceAll('\r', '\n') : undefined;
 	if (line === undefined) return false;
-	const hasLine = (step: Step): boolean =>
-		solutionOf(step).some((one) => one.type === 'command' && isSameCommand(line, one.text));
-	return steps.findIndex(hasLine) === index;
+	return steps.findIndex((step) => hasCommand(solutionOf(step), line)) === index;
 }

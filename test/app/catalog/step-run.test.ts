@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Step } from '../../../src/core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../src/core/view/cluster.ts';
-import { isSameCommand } from '../../../src/core/lesson/script/placeholders.ts';
+import { isSameCommand } from '../../../src/core/lesson/script/same-command.ts';
 import { clickKey, runsOf } from '../../../src/app/catalog/step-run.ts';
 
 const step = (...commands: [string, string][]): Step =>

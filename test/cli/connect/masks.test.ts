@@ -5,7 +5,7 @@ import { redactArgv } from '../../../src/core/redaction/commands.ts';
 import { KeepList, Redactor } from '../../../src/core/redaction/redactor.ts';
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import { formedShape } from '../../../src/cli/script.ts';
-import { isSameCommand } from '../../../src/core/lesson/script/placeholders.ts';
+import { isSameCommand } from '../../../src/core/lesson/script/same-command.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-	placeholderProblem,
-	fillCommand,
-	isSameCommand,
-	showCommand,
-	showRun
-} from '../../../src/core/lesson/script/placeholders.ts';
+import { placeholderProblem, fillCommand, showCommand, showRun } from '../../../src/core/lesson/script/placeholders.ts';
+import { isSameCommand } from '../../../src/core/lesson/script/same-command.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/common/eager-world.ts';
 

@@ -2,7 +2,7 @@
 import { runInNewContext } from 'node:vm';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { parseCourse } from '../../../src/core/lesson/course/course.ts';
-import { isSameCommand } from '../../../src/core/lesson/script/placeholders.ts';
+import { isSameCommand } from '../../../src/core/lesson/script/same-command.ts';
 import { parseGlossary } from '../../../src/core/lesson/course/glossary.ts';
 import { parseImages } from '../../../src/core/lesson/course/images.ts';
 import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';

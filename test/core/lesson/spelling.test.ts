@@ -4,7 +4,7 @@ import { World } from '../../../src/common/eager-world.ts';
 import { emptySwarm } from '../../../src/core/drill/input.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { holds } from '../../../src/core/lesson/expressions/evaluate.ts';
-import { isSameCommand } from './same-command.ts';
+import { meansTheSame } from './same-meaning.ts';
 import { Evidence } from '../../../src/core/lesson/snapshot/evidence.ts';
 import { takeSnapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 
@@ -58,7 +58,7 @@ test.each([
 	['docker exec {{task web.1}} ls', 'docker container exec {{task web.1}} ls']
 ])('%s has another spelling', (card, other) => {
 	expect(respelled(card)).toBe(other);
-	expect(isSameCommand(other.replace(/\{\{\w.*?\}\}/g, 'value'), card, DEFAULT_ERA)).toBe(true);
+	expect(meansTheSame(other.replace(/\{\{\w.*?\}\}/g, 'value'), card, DEFAULT_ERA)).toBe(true);
 });
 
 test('a spelling is valid for its version of Docker', () => {
@@ -73,4 +73,4 @@ test.each([
 	['docker run nginx -d', 'docker run -d nginx'],
 	['docker -H a ps', 'docker ps'],
 	['echo a > b', 'echo a > c']
-])("%s isn't %s", (typed, card) => expect(isSameCommand(typed, card, DEFAULT_ERA)).toBe(false));
+])("%s isn't %s", (typed, card) => expect(meansTheSame(typed, card, DEFAULT_ERA)).toBe(false));

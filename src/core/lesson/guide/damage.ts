@@ -13,9 +13,15 @@ import {
 	type Problem,
 	type UserInput
 } from '../../view/diagnosis/problem.ts';
-import { faultOf, type Action, type Lesson } from '../lesson-types.ts';
-import { onlyLooks, programsIn } from '../script/command-effects.ts';
-import { learnerActionsIn, matchesAction, type LearnerAction, type TracedFacts } from './learner-actions.ts';
+import { type Action, type Lesson } from '../lesson-types.ts';
+import { onlyLooks } from '../script/command-effects.ts';
+import {
+	learnerActionsIn,
+	matchesAction,
+	resemblesAction,
+	type LearnerAction,
+	type TracedFacts
+} from './learner-actions.ts';
 import { fileFact } from './lost-files.ts';
 import { isInGoals, lossKey } from './needs.ts';
 import type { StepRun } from './solution-run.ts';
@@ -70,16 +76,11 @@ export function damageIn(lesson: Lesson, index: number, facts: TracedFacts): Dam
 export const isInDoubt = ({ goalFiles }: Lesson, damage: Damage): boolean =>
 	!damage.isPlanned || (goalFiles !== undefined && isInSettings(damage));
 
-/** Returns true if the step's solutions do something similar, so that only their run shows whether this is intended. */
-export function resemblesSolution(lesson: Lesson, { command, step }: LearnerAction): boolean {
-	const solutions = solutionsIn(lesson, step);
-	if (!command) return solutions.some((action) => faultOf(action) !== undefined);
-	const names = programsIn(command.line).map(({ name }) => name);
-	return solutions.some(
-		(one) =>
-			one.type === 'command' && !onlyLooks(one.text) && programsIn(one.text).some(({ name }) => names.includes(name))
+/** Returns true if the step's solutions change something similar, so that only their run shows whether this is intended. */
+export const resemblesSolution = (lesson: Lesson, performed: LearnerAction): boolean =>
+	solutionsIn(lesson, performed.step).some(
+		(action) => resemblesAction(performed, action) && !(action.type === 'command' && onlyLooks(action.text))
 	);
-}
 
 /** Groups of faults that a learner can use in place of each other, or on another machine. */
 const ALTERNATIVES: readonly (readonly FactKind[])[] = [

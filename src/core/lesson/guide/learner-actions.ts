@@ -1,4 +1,5 @@
-import { firstUnfilledPlaceholder, isSameCommand } from '../script/placeholders.ts';
+import { firstUnfilledPlaceholder } from '../script/placeholders.ts';
+import { isSameCommand } from '../script/same-command.ts';
 import { faultOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
 import type { LessonState } from '../run/runner.ts';
 import { onlyLooks, programsIn } from '../script/command-effects.ts';
@@ -63,6 +64,14 @@ export function matchesAction({ command, text }: LearnerAction, action: Action):
 	return (
 		action.type === 'command' && action.node === command.machine && isSameCommand(unquoted(text), unquoted(action.text))
 	);
+}
+
+/** Returns true if both are faults, or if they share a program such as `docker node update`, with any arguments. */
+export function resemblesAction({ command }: LearnerAction, action: Action): boolean {
+	if (!command) return faultOf(action) !== undefined;
+	if (action.type !== 'command') return false;
+	const names = programsIn(action.text).map(({ name }) => name);
+	return programsIn(command.line).some(({ name }) => names.includes(name));
 }
 
 /**
@@ -164,10 +173,12 @@ export function isBlocked(action: Action, cluster: ClusterView): boolean {
 	return power === 'off' || !!paused || firstUnfilledPlaceholder(action.text, action.node, cluster) !== undefined;
 }
 
-function runsSameProgram({ command }: LearnerAction, action: Action): boolean {
-	if (action.type !== 'command' || command?.code === undefined || command.machine !== action.node) return false;
-	return programsIn(command.line).some(({ name }) => name === programsIn(action.text)[0]?.name);
-}
+/** Returns true if the learner has run an action's program to its end, on the action's machine. */
+const hasAttempted = (performed: LearnerAction, action: Action): boolean =>
+	action.type === 'command' &&
+	performed.command?.code !== undefined &&
+	performed.command.machine === action.node &&
+	resemblesAction(performed, action);
 
 /** Compares the learner's actions in each step with that step's solution. */
 export function progressIn({ steps }: Lesson, { cluster, timeline }: StepFacts): StepProgress[] {
@@ -190,7 +201,7 @@ export function progressIn({ steps }: Lesson, { cluster, timeline }: StepFacts):
 			isAttempted:
 				history.length > 0 &&
 				done.length > 0 &&
-				done.every((one, i) => isTried(one, i) || history.some((other) => runsSameProgram(other, solution[i]!))),
+				done.every((one, i) => isTried(one, i) || history.some((other) => hasAttempted(other, solution[i]!))),
 			isInOrder: times.every((t, i) => t >= (times[i - 1] ?? 0)),
 			isRetried: following.length > times.length,
 			lastTriedAt: following.at(-1)?.t ?? -1

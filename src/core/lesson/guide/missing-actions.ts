@@ -1,4 +1,4 @@
-import { isSameCommand } from '../script/placeholders.ts';
+import { isSameCommand } from '../script/same-command.ts';
 import { solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
 import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts';
 import { isRepair, singleFaults } from '../../view/text/faults.ts';

@@ -13,7 +13,7 @@ import { applyChange } from '../files/apply-change.ts';
 import { solutionOf, type Lesson } from '../lesson-types.ts';
 import type { Machines, Play } from '../run/player.ts';
 import { programsIn, writtenPaths } from '../script/command-effects.ts';
-import { isSameCommand } from '../script/placeholders.ts';
+import { hasCommand } from '../script/same-command.ts';
 
 export interface OwnFile extends FileLocation {
 	text: string;
@@ -42,7 +42,7 @@ const isCopy = ({ path }: FileLocation): boolean => /\.mine\d*$/.test(path);
  * trace doesn't have a command's folder, so a relative path is listed for each folder that the terminal has been in.
  */
 export function writtenSince(since: number, { inputs, commands, lesson }: Work): FileLocation[] {
-	const cards = (lesson?.steps ?? []).flatMap(solutionOf).filter((action) => action.type === 'command');
+	const cards = (lesson?.steps ?? []).flatMap(solutionOf);
 	const places: FileLocation[] = inputs.filter(isFileInput).filter(({ t }) => t >= since);
 	const visited = new Map<string, string[]>();
 	for (const { machine, line, at } of commands) {
@@ -50,7 +50,7 @@ export function writtenSince(since: number, { inputs, commands, lesson }: Work):
 		visited.set(machine, folders);
 		for (const { name, args } of programsIn(line))
 			if (name === 'cd') folders.push(fullPath(args.at(-1) ?? HOME, folders.at(-1)));
-		if (at < since || cards.some(({ text }) => isSameCommand(line, text))) continue;
+		if (at < since || hasCommand(cards, line)) continue;
 		for (const path of writtenPaths(line))
 			for (const folder of new Set(folders)) places.push({ machine, path: fullPath(path, folder) });
 	}

@@ -4,7 +4,7 @@ import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts'
 import { runningTasks } from '../../view/running.ts';
 import { holds } from '../expressions/evaluate.ts';
 import { faultOf, type Action, type Invariant, type Lesson, type Step } from '../lesson-types.ts';
-import { isSameCommand } from '../script/placeholders.ts';
+import { hasCommand } from '../script/same-command.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
 
 /** How long an invariant may be false before it counts as broken, in virtual ms. Replacing a task takes less. */
@@ -137,8 +137,7 @@ export class InvariantWatch {
 
 const actionsOf = ({ solutions }: Step): Action[] => solutions.flatMap(({ actions }) => actions);
 
-const isPlanned = ({ line }: CommandView, step: Step): boolean =>
-	actionsOf(step).some((one) => one.type === 'command' && isSameCommand(line, one.text));
+const isPlanned = ({ line }: CommandView, step: Step): boolean => hasCommand(actionsOf(step), line);
 
 /** Returns true if a command may have changed what no service shows, such as a password in a database or a firewall. */
 function mayBypassSwarm({ seq, hasEntered, hasActed }: CommandView, view: ClusterView): boolean {

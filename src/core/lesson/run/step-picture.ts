@@ -2,7 +2,7 @@
 import type { ClusterView } from '../../view/cluster.ts';
 import { NO_SUBJECT, type Subject } from '../../view/subject.ts';
 import { checksOf, commandsOf, solutionOf, type Step } from '../lesson-types.ts';
-import { isSameCommand } from '../script/placeholders.ts';
+import { isSameCommand } from '../script/same-command.ts';
 import type { StepState } from './runner.ts';
 import { firstOpenGoal } from './step-state.ts';
 

@@ -100,31 +100,6 @@ export function showRun(text: string, line: string): string {
 
 const shorten = (value: string): string => (value.length > 44 ? `${value.slice(0, 16)}…${value.slice(-8)}` : value);
 
-/**
- * Returns true if an executed line matches a lesson's command. Placeholders match any value, and extra whitespace is
- * ignored.
- */
-export function isSameCommand(line: string, text: string): boolean {
-	const plain = (command: string): string => command.replace(/\\\n/g, ' ').replace(/\s+/g, ' ').trim();
-	// Mark placeholders with a newline, which can't occur after normalization.
-	const shown = plain(text).replace(PLACEHOLDER, '\n').split(' ');
-	const words = plain(line).split(' ');
-	return words.length === shown.length && shown.every((word, i) => hasPieces(words[i]!, word.split('\n')));
-}
-
-/** Returns true if the word matches the pieces in order, with at least one character between consecutive pieces. */
-function hasPieces(word: string, [first = '', ...rest]: readonly string[]): boolean {
-	const last = rest.pop();
-	if (last === undefined) return word === first;
-	let end = first.length;
-	for (const piece of rest) {
-		const at = word.indexOf(piece, end + 1);
-		if (at < 0) return false;
-		end = at + piece.length;
-	}
-	return word.startsWith(first) && word.endsWith(last) && word.length - last.length > end;
-}
-
 /** Returns an error message if the command has an invalid placeholder. */
 export function placeholderProblem(text: string): string | undefined {
 	const known = Object.entries(PLACEHOLDERS).map(([id, { argument }]) => `{{${argument ? `${id} ${argument}` : id}}}`);

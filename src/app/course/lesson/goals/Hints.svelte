@@ -10,7 +10,7 @@
 	import FaultCommand from '../commands/FaultCommand.svelte';
 	import { injectionOf } from '../commands/injection.ts';
 	import { FILE_CARDS } from '../lazy.ts';
-	import { isSameCommand } from '../../../../core/lesson/script/placeholders.ts';
+	import { isSameCommand } from '../../../../core/lesson/script/same-command.ts';
 
 	interface Props {
 		session: Session;

@@ -1,6 +1,6 @@
 // Commands that were run on the wrong machine, or that can't find their container.
 import { programsIn } from '../../script/command-effects.ts';
-import { isSameCommand } from '../../script/placeholders.ts';
+import { isSameCommand } from '../../script/same-command.ts';
 import { hasPrinted } from '../../snapshot/program-output.ts';
 import type { Slip } from '../slip.ts';
 import { isLiteral, mentions, type Card } from './cards.ts';

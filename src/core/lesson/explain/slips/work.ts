@@ -1,7 +1,8 @@
 // What the learner has run in a step, next to what the step expects. All recognisers read this.
 import type { CommandView } from '../../../view/cluster.ts';
 import { onlyLooks, programsIn } from '../../script/command-effects.ts';
-import { fillCommand, isSameCommand } from '../../script/placeholders.ts';
+import { fillCommand } from '../../script/placeholders.ts';
+import { isSameCommand } from '../../script/same-command.ts';
 import type { ProgramFacts } from '../../snapshot/programs.ts';
 import { spellingsOf } from '../../snapshot/spellings.ts';
 import type { GoalAttempt } from '../attempt.ts';

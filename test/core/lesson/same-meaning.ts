@@ -14,7 +14,7 @@ const ANY = 'PLACEHOLDER';
  * be spelled differently, and a placeholder in `card` matches any value. It needs the docker client's code, so only call
  * it after the line has run.
  */
-export function isSameCommand(typed: string, card: string, era: EraId): boolean {
+export function meansTheSame(typed: string, card: string, era: EraId): boolean {
 	if (typed === card) return true;
 	const [given, wanted] = [meaningOf(typed, era), meaningOf(card.replace(PLACEHOLDER, ANY), era)];
 	return given.length === wanted.length && wanted.every((word, i) => fits(given[i]!, word));
