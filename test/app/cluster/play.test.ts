@@ -63,7 +63,7 @@ it('a lesson that is played in the picture gets the same mark as a typed one', (
 	];
 	const pressed = learner().solve(0, 1);
 	const input = (machine: string, keys: string): void => pressed.world.terminal(machine).input(keys);
-	const session = { input, terminals: { screens: { type: input } } } as unknown as Session;
+	const session = { input, terminals: { fromButtons: new Set(), screens: { type: input } } } as unknown as Session;
 	for (const [i, move] of moves.entries()) {
 		pressed.enter(i + 1);
 		typeCommand(session, typistFor(move, pressed.world.view, MACHINES)!, commandOf(move, '29'));
@@ -89,6 +89,17 @@ it('a lesson that is played in the picture gets the same mark as a typed one', (
 	});
 	expect(byPicture).toEqual(byKeys);
 	expect(byPicture).toMatchObject({ done: LESSON.steps.map(({ id }) => id), assisted: [], doubts: [] });
+});
+
+it('scales on a manager that has a quorum, and on any manager if none has', () => {
+	const pressed = learner().solve(0, 1);
+	const typistAfter = (fault: string): string | undefined => {
+		pressed.world.fault(fault);
+		pressed.until(() => false, 45_000);
+		return typistFor({ kind: 'scale', service: 'web', from: 4, to: 5 }, pressed.world.view, MACHINES);
+	};
+	expect(typistAfter('partition mgr1')).toBe('mgr2');
+	expect(typistAfter('power off mgr3')).toBe('mgr1');
 });
 
 describe.each(LANGUAGES)('in %s, the margin and the controls', (language) => {

@@ -50,6 +50,13 @@ describe('pointing', () => {
 		expect(kinds).toEqual(machines.map((name) => (name === nodeOf('web.1') ? 'missed' : 'right')));
 	});
 
+	it("at a node doesn't count one that has more tasks of other services", () => {
+		const busy = 'docker service create --name busy --constraint node.role==manager nginx';
+		const { run, came } = playing(parse(ask('point: node', 'of: web')), busy);
+		run(`${WEB} nginx`);
+		expect(came()!.toSorted()).toEqual(['wrk1', 'wrk2']);
+	});
+
 	it.each([
 		[0, 3],
 		[1, 2],
