@@ -72,8 +72,9 @@ for (const [name, short, writes, quits] of EX_COMMANDS) {
 		if (isWriting && !(await write(editor, args.slice(isForced ? 1 : 0).trim(), isForced))) return;
 		if (quits) quit();
 	};
-	// Ignore errors: a stopped simulation is reported elsewhere.
-	Vim.defineEx(name, short, (editor, { argString = '' }) => void run(editor, argString).catch(() => {}));
+	Vim.defineEx(name, short, (editor, { argString = '' }) => {
+		run(editor, argString).catch((error: unknown) => showMessage(editor, String(error)));
+	});
 }
 Vim.map('ZZ', ':x<CR>', 'normal');
 Vim.map('ZQ', ':q!<CR>', 'normal');

@@ -11,7 +11,6 @@ import type { Session } from '../simulation/session/session.svelte.ts';
 import { createLiveSource } from '../simulation/worker-client/live.ts';
 import { AppState } from '../state/app-state.svelte.ts';
 import type { DiagramSetting } from '../state/diagram-choice.svelte.ts';
-import { saveRecording } from '../state/recording-files.ts';
 import { TerminalTap } from './blocks/terminal-tap.ts';
 import { MIN_STACKED_HEIGHT } from './layout.ts';
 import { machineNamed } from './machine-names.ts';
@@ -181,12 +180,6 @@ export class EmbedState extends AppState {
 
 	/** Sends a post's cluster to its page, which saves it. Other labs have nothing to send. */
 	saveInHost(): void {}
-
-	/** Shows a notice about an internal error, with a button to save the recording. */
-	reportError(title: string, error: unknown): void {
-		const action = { text: this.settings.t.stopped.save, run: () => void saveRecording(this) };
-		this.notices.note = { tone: 'bad', title, text: String(error), action };
-	}
 
 	/** Returns from a replayed test to the fire drill's report. */
 	showDrill(): Promise<void> {

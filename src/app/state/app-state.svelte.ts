@@ -18,6 +18,7 @@ import { Course } from './course.svelte.ts';
 import { DiagramChoice, type DiagramSetting } from './diagram-choice.svelte.ts';
 import { Lessons } from './lessons.svelte.ts';
 import { copiesText, Notices } from './notices.svelte.ts';
+import { saveRecording } from './recording-files.ts';
 import type { OpenOptions } from './replay.ts';
 import { Router } from './router.svelte.ts';
 import { Sandboxes } from './sandboxes.svelte.ts';
@@ -187,8 +188,19 @@ export class AppState implements AppContext {
 	newSession(source: Source = createLiveSource()): Session {
 		const session = new Session(source, this.settings.screenOptions);
 		session.firstStep = () => this.stepRange?.first ?? 0;
+		session.onFailure = (failure) => {
+			if ('refusal' in failure) this.notices.note = { tone: 'bad', title: '', text: failure.refusal };
+			else this.reportError(this.settings.t.stopped.action, failure.error, session);
+		};
 		this.sessions.add(session);
 		return session;
+	}
+
+	/** Shows a notice about an internal error, with a button to save the recording. */
+	reportError(title: string, error: unknown, session = this.session): void {
+		const { settings } = this;
+		const action = { text: settings.t.stopped.save, run: () => void saveRecording({ session, settings }) };
+		this.notices.note = { tone: 'bad', title, text: String(error), action };
 	}
 
 	closeSession(session: Session): void {

@@ -101,8 +101,7 @@ export class SessionPlay implements Play {
 		if (move.kind === 'scale' && this.presses.hold(move)) return;
 		const { command, machine, obstacle } = this.preview(move);
 		if (obstacle !== undefined) return;
-		// Ignore errors: a stopped simulation is reported elsewhere.
-		if (machine === undefined) return void session.fault(faultTextOf(move)!).catch(() => {});
+		if (machine === undefined) return session.inject(faultTextOf(move)!);
 		if (move.kind === 'scale') this.presses.typed(move, command, session.facts.cluster.commands, session.now);
 		typeCommand(session, machine, command);
 		// The focus stays in the picture, so that no phone opens its keyboard.

@@ -38,9 +38,8 @@
 
 	function toggle(): void {
 		const machine = firstRunningMachine(session.facts.cluster.machines);
-		// Ignore errors: a stopped simulation is reported elsewhere.
 		if (machine)
-			session.run(machine, quoteArguments(['visitors', activeVisitors.length > 0 ? 'off' : site])).catch(() => {});
+			session.unawaited(session.run(machine, quoteArguments(['visitors', activeVisitors.length > 0 ? 'off' : site])));
 	}
 </script>
 

@@ -8,7 +8,7 @@ import { outcomeOf } from '../../../core/world/outcome.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { ScreenAppearance } from '../../xterm/screens.ts';
 import { reportActivity, watchActivity } from '../../ui/dom/user-activity.ts';
-import { withCancellation } from '../worker-client/cancellation.ts';
+import { Cancelled, withCancellation } from '../worker-client/cancellation.ts';
 import type { Source, SourceListener } from '../worker-client/source.ts';
 import type { WorkerHealth } from '../worker-client/watchdog.ts';
 import type { Call, HashedRecording, PastState, RunResult, Stopped } from '../worker/protocol.ts';
@@ -138,6 +138,8 @@ export class Session {
 	onChange: () => void = () => {};
 	/** Returns the index of the first step that the learner can see. Only an embed hides earlier ones. */
 	firstStep: () => number = () => 0;
+	/** Called with the bug or the refusal that ended an action for which nobody waits. */
+	onFailure: (failure: { error: unknown } | { refusal: string }) => void = () => {};
 	/** Called when `risk` may have changed. */
 	onRisk: () => void = () => {};
 	private pulse: WorkerHealth = 'answering';
@@ -476,6 +478,18 @@ export class Session {
 			// arrive later than this response.
 			await this.copyRecording(recorded);
 			return result;
+		});
+	}
+
+	/** Injects a fault for a control that has no place for an error. */
+	inject(text: string): void {
+		this.unawaited(this.fault(text).then(({ error }) => error && !this.stopped && this.onFailure({ refusal: error })));
+	}
+
+	/** Reports an action's failure, unless the simulation has been replaced, or has stopped and says so itself. */
+	unawaited(action: Promise<unknown>): void {
+		action.catch((error: unknown) => {
+			if (!this.stopped && !(error instanceof Cancelled)) this.onFailure({ error });
 		});
 	}
 

@@ -55,7 +55,7 @@
 	function inject(fault: string): void {
 		const machine = typistOf(fault, session.facts.cluster, nearestFirst(machines.map(({ name }) => name)));
 		if (machine) run(machine, `fault ${fault}`);
-		else void session.fault(fault);
+		else session.inject(fault);
 	}
 
 	function dismiss(): void {

@@ -48,6 +48,7 @@ export const sandbox = {
 	},
 	stopped: {
 		title: (clock: string): string => `The simulation stopped at ${clock}. You haven't lost anything.`,
+		action: "That didn't work, because of a bug in Swarmlab.",
 		hang: "It wasn't responding any more, so the page ended it.",
 		crash: "It was busy when this page crashed or was closed, so it hasn't been started again.",
 		last: (clock: string, machine: string): string => `Your last action was at ${clock}${machine && ` on ${machine}`}.`,

@@ -44,6 +44,7 @@ export const sandbox: Pick<PageTexts, 'sandbox' | 'recording' | 'otherTab' | 'st
 	},
 	stopped: {
 		title: (clock) => `模拟在 ${clock} 停止了，你的内容都还在。`,
+		action: 'Swarmlab 自身出了问题，这个操作没有完成。',
 		hang: '模拟没有响应，页面已经把它结束了。',
 		crash: '上次页面崩溃或关闭时，模拟正忙，所以这次没有自动启动。',
 		last: (clock, machine) => `最后一次操作是在 ${clock}${machine && `，机器是 ${machine}`}。`,

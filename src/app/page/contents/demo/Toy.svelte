@@ -48,8 +48,7 @@
 	$effect(() => void (isReady && untrack(onready)));
 
 	function toggle(machine: string): void {
-		// Ignore errors: the caption reports a stopped simulation.
-		if (machine) session.fault(`power ${off.includes(machine) ? 'on' : 'off'} ${machine}`).catch(() => {});
+		if (machine) session.inject(`power ${off.includes(machine) ? 'on' : 'off'} ${machine}`);
 	}
 
 	providePlay({

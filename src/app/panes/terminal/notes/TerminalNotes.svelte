@@ -31,7 +31,7 @@
 
 	function runRepair(fault: string): void {
 		if (!settings.hasTouch) terminals.screens.focus(machine);
-		void session.fault(fault);
+		session.inject(fault);
 	}
 </script>
 
