@@ -9,7 +9,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 it("the manual's run_autograder leaves results even if swarmlab can't start", { tags: 'gnu' }, () => {
 	const [, script] = /## run_autograder[^]*?```bash\n([^]*?)```/.exec(
-		readFileSync('docs/reference/classes.md', 'utf8')
+		readFileSync('docs/reference/platforms.md', 'utf8')
 	)!;
 	mkdirSync(join(folder, 'bin'));
 	writeFileSync(join(folder, 'bin/swarmlab'), '#!/no/node\n', { mode: 0o755 });
