@@ -1,4 +1,6 @@
 # Items of `else` that goals in several lessons share. See docs/lessons/goals.md.
+# The page explains much of this by itself, so the course leaves some items unused.
+# They stay, because lessons in forks may name them.
 
 file-invalid:
   when: "!files['{file}'].valid"

@@ -185,11 +185,13 @@ describe('Traefik', () => {
 		run(app("-l 'traefik.http.routers.<b>.middlewares=slow' -l traefik.http.middlewares.slow.ratelimit.average=1"));
 		const flags =
 			"'--providers.swarm.defaultRule=Host(`{{ .Name }}.test`)' --api.insecure --certificatesresolvers.le.acme.tlschallenge";
-		run(gate(`${ON_MANAGER} -p 8080:8080`, 'traefik:v3.4', flags));
+		const idle = '--entrypoints.web.address=:80 --entrypoints.web.transport.respondingTimeouts.idleTimeout=1s';
+		run(gate(`${ON_MANAGER} -p 8080:8080`, 'traefik:v3.4', `${flags} ${idle}`));
 		expect(page('http://app.test/')).toContain('X-Forwarded-Host: app.test');
 		expect(page('http://10.0.0.1:8080/')).toContain('<td>&lt;b&gt;@swarm</td><td>Host(`app.test`)</td>');
 		expect(notes()).toContain("Swarmlab doesn't simulate Let's Encrypt");
 		expect(notes()).toContain("Traefik's setting http.middlewares.slow.rateLimit");
+		expect(notes()).toContain('transport.respondingTimeouts');
 	});
 });
 

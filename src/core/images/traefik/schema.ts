@@ -63,7 +63,7 @@ export function staticSchema({ isV2 }: Version): Field[] {
 		entryPoints*{
 			address -allowACMEByPass? reusePort? ${isV2 ? '' : 'asDefault? -observability='} -proxyProtocol= http2= -http3= udp=
 			forwardedHeaders{insecure? trustedIPs, connection, -notAppendXForwardedFor?}
-			transport{lifeCycle{requestAcceptGraceTimeout~ graceTimeOut~} respondingTimeouts= -keepAliveMaxRequests# -keepAliveMaxTime~}
+			transport{lifeCycle{requestAcceptGraceTimeout~ graceTimeOut~} -respondingTimeouts= -keepAliveMaxRequests# -keepAliveMaxTime~}
 			http{
 				redirections{entryPoint{to scheme permanent? priority#}} middlewares, tls!{options certResolver ${DOMAINS}}
 				-encodedCharacters= -encodeQuerySemicolons? -sanitizePath? maxHeaderBytes#
