@@ -6,6 +6,8 @@ RUN npm ci --ignore-scripts --no-audit
 COPY . .
 # The site's address, for oEmbed. It's optional.
 ARG SWARMLAB_URL
+# The repository on GitHub, for "Report a problem" and "Edit this step". It's optional too.
+ARG SWARMLAB_REPOSITORY
 RUN npm run build && if [ -d versions ]; then cp -R versions/. dist; fi
 
 FROM nginx:1.30-alpine

@@ -13,6 +13,7 @@ import { sandboxFiles } from './src/build/sandbox-files.ts';
 import { serviceWorker } from './src/build/service-worker.ts';
 import { startTexts } from './src/build/start-texts.ts';
 import { staticPages } from './src/build/static-pages.ts';
+import { parseRepository } from './src/site/repository.ts';
 
 /** Defines named chunks. Each gets the matching modules and their imports, unless an earlier chunk already has them. */
 const chunks = (files: Readonly<Record<string, RegExp>>) => ({
@@ -29,12 +30,16 @@ function languageOf(module: string | null): string {
 	return tag === undefined ? '' : `texts-${tag}-`;
 }
 
-const course = coursePlugins('lessons', process.env['SWARMLAB_URL'], process.env['SWARMLAB_DRAFT'] === '1');
+const address = process.env['SWARMLAB_REPOSITORY'];
+const repository = address ? parseRepository(address, 'SWARMLAB_REPOSITORY') : undefined;
+const isDraft = process.env['SWARMLAB_DRAFT'] === '1';
+const course = coursePlugins('lessons', process.env['SWARMLAB_URL'], isDraft, repository);
 
 export default defineConfig({
 	root: 'src',
 	base: './',
 	publicDir: '../public',
+	define: { 'import.meta.env.REPOSITORY': JSON.stringify(repository?.url ?? '') },
 	plugins: [
 		lessons('lessons'),
 		course.data,

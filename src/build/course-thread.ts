@@ -14,6 +14,7 @@ import { writeLinkPreviews } from '../site/previews/link-previews.ts';
 import type { Pictures } from '../site/previews/picture.ts';
 import { inProject } from '../site/project-paths.ts';
 import { readLessons } from '../site/read-lessons.ts';
+import { withRepository, type Repository } from '../site/repository.ts';
 import { loadDrawing } from '../site/stills/load-drawing.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';
 
@@ -25,9 +26,10 @@ const drawPictures = (): Promise<Pictures> => (pictures ??= picturesOf(read.less
 
 const courseThread = {
 	/** Parses the lessons. Must be called before the other methods. */
-	read(folder: string, isDraft: boolean): void {
+	read(folder: string, isDraft: boolean, repository: Repository | undefined): void {
 		if (isDraft) pictures = Promise.resolve(new Map());
 		read = readLessons([folder]);
+		read.lessons = withRepository(read.lessons, repository);
 		errors = byLanguage((language) => readErrors(folder, language));
 	},
 

@@ -7,6 +7,7 @@ import { compile } from '../clone/compile.mjs';
 import { siteStamp } from '../clone/site-stamp.mjs';
 import { writeFileList } from '../site/file-list.ts';
 import { withIndex, type LessonFiles } from '../site/lesson-files.ts';
+import type { Repository } from '../site/repository.ts';
 import { compileDrawing } from '../site/stills/load-drawing.ts';
 import type { CourseThread } from './course-thread.ts';
 
@@ -19,7 +20,8 @@ import type { CourseThread } from './course-thread.ts';
 export function coursePlugins(
 	folder: string,
 	address: string | undefined,
-	isDraft: boolean
+	isDraft: boolean,
+	repository: Repository | undefined
 ): { data: Plugin; pages: Plugin } {
 	let worker: Worker | undefined;
 	let thread: Remote<CourseThread>;
@@ -36,7 +38,7 @@ export function coursePlugins(
 			// Only the main thread loads Svelte's compiler. Compile the components for still images first, because the worker
 			// is waiting for them.
 			const drawing = compileDrawing();
-			reading = Promise.all([thread.read(resolve(folder), isDraft), drawing]).then(() => thread.files());
+			reading = Promise.all([thread.read(resolve(folder), isDraft, repository), drawing]).then(() => thread.files());
 			// Ignore errors here. The hook that needs the result reports them.
 			reading.then(() => thread.playFigures()).catch(() => {});
 			await drawing;

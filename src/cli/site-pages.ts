@@ -5,6 +5,7 @@ import { zipSync } from 'fflate';
 import { COURSE } from '../site/built-page.ts';
 import { filesIn } from '../site/file-list.ts';
 import { InputError } from '../site/input-error.ts';
+import { repositoryAround } from '../site/repository.ts';
 import { isInProject } from './project.ts';
 import { COPY, pagesWorkflow, updatedWorkflow } from './site-workflow.ts';
 import { shownPath } from '../site/shown-path.ts';
@@ -42,11 +43,6 @@ export function setUpPages(paths: readonly string[], withCourse: boolean): strin
 2. Commit both files and your lessons, and push them to the default branch.
 The run in the Actions tab then shows your site's address. It replaces any other site that this repository has.
 `;
-}
-
-function repositoryAround(folder: string): string | undefined {
-	if (existsSync(join(folder, '.git'))) return folder;
-	return dirname(folder) === folder ? undefined : repositoryAround(dirname(folder));
 }
 
 /** Returns `path` relative to the repository root, for use in the workflow. */

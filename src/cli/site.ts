@@ -18,6 +18,7 @@ import { embeddedFiles } from '../site/post-copy/embedded-files.ts';
 import { postFiles } from '../site/post-copy/post-files.ts';
 import { writePostCopy } from '../site/post-copy/write-post-copy.ts';
 import { readLessons } from '../site/read-lessons.ts';
+import { parseRepository, withRepository, type Repository } from '../site/repository.ts';
 import { writeDrawnSite } from '../site/write-site.ts';
 
 export const SITE_OPTIONS: readonly OptionRow[] = [
@@ -38,6 +39,11 @@ export const SITE_OPTIONS: readonly OptionRow[] = [
 		value: 'URL',
 		text: "the site's address: prints the script for your posts, and lets editors embed links (oEmbed)"
 	},
+	{
+		name: 'repository',
+		value: 'URL',
+		text: 'your repository on GitHub: each step then offers "Report a problem" and "Edit this step"'
+	},
 	{ name: 'serve', text: 'show the site right away, on 127.0.0.1, until you press Ctrl-C' },
 	{ name: 'port', value: 'N', text: 'serve: port of the site (default 8000)' }
 ];
@@ -56,10 +62,13 @@ export async function site(argv: readonly string[]): Promise<number> {
 		if (out === undefined && !options.has('serve'))
 			throw new UsageError('where should the copy go? Use --out DIR to write it, or --serve to look at it');
 	}
-	const other = ['out', 'scorm', 'url', 'serve', 'port'].find((name) => options.has(name));
+	const other = ['out', 'scorm', 'url', 'repository', 'serve', 'port'].find((name) => options.has(name));
 	if (options.has('pages') && other !== undefined)
 		throw new UsageError(`with --pages, GitHub writes the site and knows its address. Use it without --${other}`);
-	if (options.has('scorm')) return scorm(options.all('scorm'), options.positionals, out);
+	const repository = options.has('repository')
+		? parseRepository(options.text('repository', ''), '--repository')
+		: undefined;
+	if (options.has('scorm')) return scorm(options.all('scorm'), options.positionals, out, repository);
 	if (out === undefined && !options.has('serve') && !options.has('pages'))
 		throw new UsageError(
 			'where should the site go? Use --out DIR to write it, --pages for GitHub Pages, or --serve to look at it'
@@ -77,13 +86,13 @@ export async function site(argv: readonly string[]): Promise<number> {
 			// The posts' parser is only loaded here.
 			const { postCopyContents } = await import('./site-posts.ts');
 			const contents = postCopyContents(own, out);
-			const files = postFiles(await embeddedFiles(contents), url);
+			const files = postFiles(await embeddedFiles(contents, repository), url);
 			if (out !== undefined) {
 				writePostCopy(out, files);
 				process.stdout.write(howToRunPosts(out, files, contents, url));
 			}
 			if (options.has('serve')) writePostCopy(folder, files);
-		} else await writeLessons(folder, own, options.has('course'), { out, url });
+		} else await writeLessons(folder, own, options.has('course'), { out, url, repository });
 		if (options.has('pages')) {
 			process.stdout.write(setUpPages(own, options.has('course')));
 			return 0;
@@ -117,7 +126,7 @@ async function writeLessons(
 	folder: string,
 	own: readonly string[],
 	withCourse: boolean,
-	{ out, url }: Record<'out' | 'url', string | undefined>
+	{ out, url, repository }: Record<'out' | 'url', string | undefined> & { repository: Repository | undefined }
 ): Promise<void> {
 	const paths = own.length === 0 || withCourse ? [...own, COURSE] : own;
 	const { lessons, essays, course } = readLessons(paths);
@@ -128,7 +137,8 @@ async function writeLessons(
 	for (const { file, lesson } of [...lessons, ...essays])
 		for (const { line, problem } of [...(lesson.misfits ?? []), ...(lesson.warnings ?? [])])
 			process.stderr.write(`Warning: ${file.shown}:${line}: ${problem}\n`);
-	for (const warning of await writeDrawnSite(folder, { lessons, essays, course }, url))
+	const linked = withRepository(lessons, repository);
+	for (const warning of await writeDrawnSite(folder, { lessons: linked, essays, course }, url))
 		process.stderr.write(`Warning: ${warning}\n`);
 	if (out === undefined) return;
 	cpSync(folder, out, { recursive: true });
@@ -189,11 +199,16 @@ integrity="sha384-${hash}" crossorigin
 }
 
 /** Runs `swarmlab site --scorm`, and returns the exit code. */
-function scorm(names: readonly string[], words: readonly string[], out: string | undefined): number {
+function scorm(
+	names: readonly string[],
+	words: readonly string[],
+	out: string | undefined,
+	repository: Repository | undefined
+): number {
 	if (out === undefined) throw new UsageError('where should the package go? Use --out FILE.zip');
 	try {
 		const contents = scormContents(names, words);
-		writeScormPackage(contents, out);
+		writeScormPackage({ ...contents, lessons: withRepository(contents.lessons, repository) }, out);
 		const { length } = contents.ids;
 		process.stdout.write(`Wrote a SCORM package${length > 1 ? ` with ${length} lessons` : ''} to ${out}.\n`);
 	} catch (error) {

@@ -6,7 +6,7 @@ import { setFlagsFromString } from 'node:v8';
 import { compile } from './compile.mjs';
 import { siteStamp } from './site-stamp.mjs';
 
-const SETTINGS = ['SWARMLAB_URL', 'SWARMLAB_COMPRESS', 'NODE_ENV', 'BROWSERSLIST'];
+const SETTINGS = ['SWARMLAB_URL', 'SWARMLAB_REPOSITORY', 'SWARMLAB_COMPRESS', 'NODE_ENV', 'BROWSERSLIST'];
 // Vite sets this default too, so it's already there when the server runs this script.
 process.env['NODE_ENV'] ||= 'production';
 const settings = SETTINGS.map((name) => process.env[name]);

@@ -304,6 +304,8 @@ export interface Lesson {
 	 * app/api/address-translator.ts.
 	 */
 	formerNetwork?: string;
+	/** Set by the site build, if it knows its repository. `editUrl` is missing if that doesn't have the lesson's file. */
+	repository?: { url: string; editUrl?: string };
 	misfits?: TranslationMismatch[];
 	/** Parser warnings about suspicious script lines. */
 	warnings?: { line: number; problem: string }[];

@@ -8,6 +8,7 @@ import { figureListScript, readFigureList } from '../figure-list.ts';
 import { readSite } from '../file-list.ts';
 import { InputError } from '../input-error.ts';
 import { readLessons } from '../read-lessons.ts';
+import { withRepository, type Repository } from '../repository.ts';
 import { writeDrawnSite } from '../write-site.ts';
 
 /** What a copy for posts can embed, besides sandboxes and the fire drill. */
@@ -28,12 +29,16 @@ export const REMOTE_PREVIEW = 'embed/_elsewhere.js';
  * site that has only those lessons.
  * @throws InputError, LessonError
  */
-export async function embeddedFiles(embedded: Embedded): Promise<Map<string, string | Uint8Array>> {
+export async function embeddedFiles(
+	embedded: Embedded,
+	repository?: Repository
+): Promise<Map<string, string | Uint8Array>> {
 	const { folders, figures, hasRemoteLesson } = embedded;
 	if (folders.length + figures.length === 0 && !hasRemoteLesson) return new Map();
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-site-'));
 	try {
-		await writeDrawnSite(folder, readLessons(folders));
+		const read = readLessons(folders);
+		await writeDrawnSite(folder, { ...read, lessons: withRepository(read.lessons, repository) });
 		const site = readSite(folder);
 		const isNeeded = (name: string): boolean =>
 			/^(?:assets\/|lessons\/|embed\/[^_/][^/]*$|embed-live\.html$)/.test(name) ||

@@ -17,6 +17,8 @@ export const INCIDENT = new Lazy(() => import('./incident/incident.ts'));
 export const TESTING = new Lazy(() => import('./testing/testing.ts'));
 export const OBSTACLE = new Lazy(() => import('./obstacle/obstacle.ts'));
 export const ENDING = new Lazy(() => import('./ending/ending.ts'));
+/** The dialog "Report a problem". */
+export const FEEDBACK = new Lazy(() => import('./feedback/report-problem.ts'));
 /** A command's result below its card, which only the narrow layout shows. */
 export const RESULT = new Lazy(() => import('./commands/Result.svelte'));
 

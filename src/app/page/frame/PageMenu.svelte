@@ -24,6 +24,7 @@
 	}
 
 	let { hasLanguage, onopen }: Props = $props();
+	const home = homepage || (import.meta.env['REPOSITORY'] as string);
 	const app = useApp();
 	const { settings, workspace, router, lessonNav, sandboxes } = app;
 	let t = $derived(settings.t.top);
@@ -116,8 +117,8 @@
 	<a class="row" href="licenses.txt" target="_blank"><Icon name="sheet" />{t.licenses}</a>
 	<hr />
 	{#if chip}<p class="chip">{chip}</p>{/if}
-	{#if homepage}
-		<a class="row" href={homepage} target="_blank" rel="noreferrer">Swarmlab {SWARMLAB_VERSION}</a>
+	{#if home}
+		<a class="row" href={home} target="_blank" rel="noreferrer">Swarmlab {SWARMLAB_VERSION}</a>
 	{:else}
 		<p class="version">Swarmlab {SWARMLAB_VERSION}</p>
 	{/if}

@@ -136,7 +136,10 @@ export const lesson = {
 			noPoints: 'This step then gives no points in your homework',
 			noSolution: "There's nothing to show",
 			played: 'Runs our solution for you',
-			last: 'This is the last step'
+			last: 'This is the last step',
+			report: 'Report a problem',
+			edit: 'Edit this step',
+			editWhat: 'Opens its file on GitHub, with the solution'
 		},
 		kept: {
 			title: 'The machines have been reset.',

@@ -127,7 +127,10 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 			noPoints: '看过答案后，这一步在本次作业中不得分',
 			noSolution: '没有可显示的答案',
 			played: '自动执行参考答案',
-			last: '这已经是最后一步'
+			last: '这已经是最后一步',
+			report: '报告问题',
+			edit: '编辑这一步',
+			editWhat: '在 GitHub 上打开源文件，里面有答案'
 		},
 		kept: { title: '机器已重置。', text: '之前的操作还保存着。', back: '回到重置前' },
 		copied: (files) => `你写的内容已另存为 ${files.join('、')}。`,

@@ -7,7 +7,7 @@ import type { Sources } from './sources.ts';
 import { ValueFinder } from './value-finder.ts';
 
 /** Every value gets the same mask, so that its length stays hidden too. */
-const MASK = '••••••';
+export const MASK = '••••••';
 const SWARM_KEY = /^SWM(?:TKN|KEY)-\d-/;
 /** Secrets that are recognized by their own form, even if no command has them. The first group is the part that stays. */
 const TOKENS = [

@@ -1,6 +1,6 @@
 <!--
 	@component The items of the "Stuck?" menu: a hint, a teacher's help, undo, restart, cheat sheet, solution and skip.
-	None of them discards the learner's work.
+	If the site knows its repository, learners can also report a problem and edit the step. None of them discards the learner's work.
 -->
 <script lang="ts">
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -11,6 +11,7 @@
 	import { useApp } from '../../../state/app-state.svelte.ts';
 	import { giveUp, tryAnother } from '../incident/actions.ts';
 	import { incidentTexts } from '../incident/texts.ts';
+	import { FEEDBACK } from '../lazy.ts';
 	import { restartAt, restartStep } from './restart.ts';
 
 	interface Props {
@@ -31,9 +32,10 @@
 	const { settings, lessonNav, workspace } = app;
 	let t = $derived(settings.t.step);
 	let incident = $derived(lessonNav.lesson?.incident && incidentTexts(settings));
+	let repository = $derived(lessonNav.lesson?.repository);
+	let isHomework = $derived(!lessonNav.isPractice && app.course.seedOf(lessonNav.lesson?.id ?? '') !== undefined);
 	/** Returns the warning for viewing a solution. */
-	const costOf = (usual: string): string =>
-		lessonNav.isPractice ? '' : app.course.seedOf(lessonNav.lesson?.id ?? '') !== undefined ? t.stuck.noPoints : usual;
+	const costOf = (usual: string): string => (lessonNav.isPractice ? '' : isHomework ? t.stuck.noPoints : usual);
 	/** The action that Undo would revert, or undefined if the current step has no actions. */
 	let last = $derived.by(() => {
 		const { moments } = session.facts.present.timeline;
@@ -42,11 +44,18 @@
 		return act && act.seq > (entry?.seq ?? 0) ? act : undefined;
 	});
 
-	function choose(event: MouseEvent, act: () => unknown): void {
+	async function report(): Promise<void> {
+		// The menu is closed by the time that the module has loaded. The lazy loader shows its own notice if it fails.
+		const reported = session;
+		const feedback = await FEEDBACK.request().catch(() => undefined);
+		await feedback?.reportProblem(app, reported);
+	}
+
+	function choose(event: MouseEvent, act?: () => unknown): void {
 		// Move focus to the menu's button, because the focused item is about to be removed.
 		(event.currentTarget as Element).closest('footer')?.querySelector<HTMLElement>('.stuck')?.focus();
 		onchoose();
-		act();
+		act?.();
 	}
 </script>
 
@@ -91,6 +100,24 @@
 		onskip ? (lessonNav.isSimulated ? t.stuck.played : '') : t.stuck.last,
 		onskip
 	)}
+{/if}
+{#if repository}
+	<hr />
+	{@render row('flag', t.stuck.report, '', report)}
+	<!-- The file has the solution, which homework only shows at a cost. -->
+	{#if repository.editUrl && !isHomework}
+		<a
+			class="row"
+			role="menuitem"
+			href="{repository.editUrl}#L{lessonNav.guide.step.line}"
+			target="_blank"
+			rel="noreferrer"
+			onclick={choose}
+		>
+			<Icon name="edit" />
+			<span>{t.stuck.edit} <small>{t.stuck.editWhat}</small></span>
+		</a>
+	{/if}
 {/if}
 
 <style>
