@@ -1,4 +1,4 @@
-# Every suite in full, the labs, and other systems. It runs each week, and for a release.
+# Every suite in full and the labs, on Linux. It runs each week, and a release needs it to pass.
 name: Full test
 
 on:
@@ -15,29 +15,19 @@ env:
 
 jobs:
   test:
-    runs-on: ${{ matrix.os }}
+    # Not ubuntu-latest, because newer versions of Ubuntu replace GNU's coreutils.
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        include:
-          # Not ubuntu-latest, because newer versions of Ubuntu replace GNU's coreutils.
-          - { os: ubuntu-24.04, node: 20 }
-          - { os: ubuntu-24.04, node: 22 }
-          - { os: ubuntu-24.04, node: 26 }
-          - { os: macos-latest, node: 24 }
-          - { os: windows-latest, node: 24 }
+        node: [20, 22, 26]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # macOS has bash 3.2 and BSD's tools. In CI, a test that can't run counts as failed.
-      - if: runner.os == 'macOS'
-        run: |
-          brew install bash coreutils
-          echo "$(brew --prefix coreutils)/libexec/gnubin" >> "$GITHUB_PATH"
       - run: npm ci
       # Each runner comes with Google Chrome, which the tests find.
       - run: npm test

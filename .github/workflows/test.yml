@@ -16,7 +16,8 @@ permissions:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    # A private repository's runners have two cores, where .ci/run alone can take most of an hour.
+    timeout-minutes: 120
     # As root on Debian, the tests install the programs that they need.
     container:
       image: node:20-bookworm

@@ -219,14 +219,28 @@ function checkPages(): void {
 	swarmlab('site lessons --out versions/v1');
 	mkdirSync(runner);
 	for (const name of ['.github', 'lessons', 'versions']) renameSync(join(folder, name), join(runner, name));
-	const { jobs } = load(edited) as { jobs: { build: { steps: { run?: string }[] } } };
-	const env = { ...process.env, RUNNER_TEMP: runner, SWARMLAB_URL: 'https://example.org/lab' };
-	for (const step of jobs.build.steps) if (step.run) execFileSync('bash', ['-ec', step.run], { cwd: runner, env });
+	const { jobs } = load(edited) as { jobs: { build: { steps: { run?: string; if?: string }[] } } };
+	const repository = 'https://github.com/ada/lessons';
+	const env = {
+		...process.env,
+		RUNNER_TEMP: runner,
+		SWARMLAB_URL: 'https://example.org/lab',
+		SWARMLAB_REPOSITORY: `${repository}/tree/trunk`
+	};
+	execFileSync('git', ['init', '-q'], { cwd: runner });
+	for (const step of jobs.build.steps)
+		if (step.run && !step.if) execFileSync('bash', ['-ec', step.run], { cwd: runner, env });
 	check(
 		'its workflow writes the site, with a pinned version',
 		['hello.html', 'embed/hello.json', 'embed/hello.png', 'v1/hello.html'].every((name) =>
 			existsSync(join(runner, 'site', name))
 		)
+	);
+	const data = join(runner, 'site/lessons/hello');
+	const editUrl = `${repository}/edit/trunk/lessons/hello/en.md`;
+	check(
+		"its lessons know the author's files",
+		readdirSync(data).some((name) => readFileSync(join(data, name), 'utf8').includes(editUrl))
 	);
 }
 

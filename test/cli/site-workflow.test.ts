@@ -1,5 +1,7 @@
 import fc from 'fast-check';
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
+import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { pagesWorkflow, updatedWorkflow } from '../../src/cli/site-workflow.ts';
 
@@ -35,4 +37,58 @@ it('recognises the workflow from 0.3.0 as ours, unless its author has changed it
 		{ seed: 1, numRuns }
 	);
 	console.log(`${numRuns} saved workflows`);
+});
+
+it('upgrades a workflow that lacks the repository', () => {
+	const now = pagesWorkflow(['./lessons']);
+	const old = now
+		.replace(/ +- name: Say how[^]*?(?= {6}- name: Write)/, '')
+		.replace(/ +SWARMLAB_REPOSITORY: .*\n/, '')
+		.replace(/ --repository \S+/, '');
+	expect(old).not.toMatch(/REPOSITORY|::error/);
+	expect(updatedWorkflow(old, now)).toBe(now);
+});
+
+interface Job {
+	needs?: string | string[];
+	if?: string;
+	uses?: string;
+	'runs-on'?: string;
+	steps: { if?: string; run?: string; env?: Record<string, string> }[];
+}
+const jobsIn = (text: string): Record<string, Job> => (load(text) as { jobs: Record<string, Job> }).jobs;
+const ourJobs = (name: string): Record<string, Job> => jobsIn(readFileSync(`.github/workflows/${name}`, 'utf8'));
+const GITHUB = { GITHUB_SERVER_URL: 'https://github.com', GITHUB_REPOSITORY: 'ada/lab', GITHUB_RUN_ID: '7' };
+const bash = (script: string, env: object = {}): string =>
+	execFileSync('bash', ['-ec', script], { encoding: 'utf8', env: { ...process.env, ...GITHUB, ...env } });
+
+it(
+	'both workflows for Pages pass on their repository, and link to its settings if Pages is off',
+	{ tags: 'gnu' },
+	() => {
+		const [ours, authors] = [ourJobs('pages.yml'), jobsIn(pagesWorkflow([]))].map(({ build }) =>
+			build!.steps.filter(({ run }) => run).map((step) => (step.if ? step : { env: step.env }))
+		) as [Job['steps'], Job['steps']];
+		expect(authors).toEqual(ours);
+		expect(ours.at(-1)!.env!['SWARMLAB_REPOSITORY']).toContain('${{ github.repository }}/tree/');
+		expect(bash(ours[0]!.run!)).toMatch(/^::error .*https:\/\/github.com\/ada\/lab\/settings\/pages/);
+	}
+);
+
+it('"Pages" can be run by hand outside a fork', () => {
+	expect(ourJobs('pages.yml')['build']!.if).toMatch(/^github.event_name == 'workflow_dispatch' \|\|/);
+});
+
+it('a release only waits for jobs on Linux, and notes the result of the others once', { tags: 'gnu' }, () => {
+	const release = ourJobs('release.yml');
+	expect(release['package']!.needs).toBe('test');
+	for (const job of Object.values(ourJobs('full.yml'))) expect(job['runs-on']).toMatch(/^ubuntu-/);
+	expect(release['report']!.needs).toContain('other-systems');
+
+	const gh = 'gh() { if [ "$2" = view ]; then echo "$NOTES"; else cat; fi; }';
+	const noted = (NOTES: string, RESULT: string): string =>
+		bash(`${gh}\n${release['report']!.steps[0]!.run!}`, { NOTES, RESULT });
+	expect(noted(noted('Read this.\n\nChanges', 'did not all pass'), 'passed')).toBe(
+		'Read this.\n\nChanges\n\nThe tests on macOS and Windows passed: https://github.com/ada/lab/actions/runs/7\n'
+	);
 });
