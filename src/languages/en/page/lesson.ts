@@ -139,7 +139,7 @@ export const lesson = {
 			last: 'This is the last step',
 			report: 'Report a problem',
 			edit: 'Edit this step',
-			editWhat: 'Opens its file on GitHub, with the solution'
+			editWhat: 'On GitHub. Shows the solution'
 		},
 		kept: {
 			title: 'The machines have been reset.',
