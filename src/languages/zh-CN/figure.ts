@@ -62,7 +62,7 @@ export const figure: FigureTexts = {
 	embed: { element: '复制嵌入代码', frame: '复制 iframe 代码' },
 	save: '保存为 GIF、PNG 或 SVG…',
 	copied: '已复制，粘贴到网页的 HTML 里即可。',
-	unreachable: (host) => `互联网上的读者访问不到 ${host}，请把这个地址换成你自己站点的。`,
+	unreachable: (host) => `互联网上的读者访问不到 ${host}，需要把这个地址换成你自己站点的。`,
 	copyByHand: '把这段代码复制到网页的 HTML 里：',
 	failed: 'Swarmlab 没能播放这张图。问题不在 Swarm，也和你的操作无关。',
 	didntWork: '操作没有成功。检查网络连接后再试一次。',

@@ -44,7 +44,7 @@ export const keys: KeysTexts = {
 				['Alt+,', '后退到上一个事件'],
 				['Alt+.', '前进到下一个事件'],
 				['Ctrl+Z', '撤销上一条命令或故障；加 Shift 则重做'],
-				['End 或 Esc', '回到现在；在图示里请用 Esc']
+				['End 或 Esc', '回到现在；在图示里要用 Esc']
 			]
 		},
 		{

@@ -26,7 +26,7 @@ export const share: ShareTexts = {
 		example: '查看能执行命令的博客示例',
 		copied: '嵌入代码已复制。',
 		unreachable: (host) =>
-			`互联网上的读者访问不到 ${host}。请对文章文件执行“swarmlab site --posts”，再换用它输出的脚本。`,
+			`互联网上的读者访问不到 ${host}。先对文章文件执行“swarmlab site --posts”，再换用它输出的脚本。`,
 		notCopied: '浏览器没有完成复制，可以从这里手动复制：'
 	},
 	note: '留言（可选）',
