@@ -22,7 +22,7 @@ export async function reportProblem({ settings, lessonNav }: AppState, session: 
 	const repository = lesson.repository!.url;
 	const { step } = lessonNav.guide;
 	const text = goalsText();
-	// A simulation that has crashed is worth a report too. Without its recording we can't hide values, so we quote nothing.
+	// A simulation that won't start is worth a report too. Without its recording we can't hide values, so we quote nothing.
 	const recording = session.phase === 'live' ? await session.recording().catch(() => undefined) : undefined;
 	const sources = sourcesOf(session.facts.present.cluster, [...session.facts.past.events], suppliesOf(lesson));
 	const said = recording ? withoutValues(text, sources, recording, lesson) : '';
