@@ -7,6 +7,7 @@ import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import type { InputAction } from '../../../../src/core/world/recording.ts';
 import { feedback as en } from '../../../../src/languages/en/feedback.ts';
 import { feedback as zh } from '../../../../src/languages/zh-CN/feedback.ts';
+import { IS_FULL } from '../../../tiers.ts';
 import { PASSWORDS, PLACES } from '../../cluster/pictures/spellings.ts';
 
 describe('the issue', () => {
@@ -45,14 +46,15 @@ describe('what the page said', () => {
 	}
 
 	it('has no password from a command that it quotes', () => {
-		const leaks = PLACES.flatMap((place) =>
+		const places = IS_FULL ? PLACES : PLACES.filter((_, i) => i % 8 === 0);
+		const leaks = places.flatMap((place) =>
 			PASSWORDS.flatMap(([typed, ...parts]) => {
 				const line = place.replaceAll('¤', () => typed);
 				const said = shown(`This began with ${line}, or ${line.replace(/\s+/g, ' ').slice(0, -1)}…`, [line]);
 				return parts.some((part) => said.includes(part)) ? said : [];
 			})
 		);
-		console.log(`${PLACES.length} places, ${PASSWORDS.length} passwords`);
+		console.log(`${places.length} places, ${PASSWORDS.length} passwords`);
 		expect(leaks).toEqual([]);
 	});
 
