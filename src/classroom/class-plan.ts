@@ -1,5 +1,6 @@
 import { assignmentKey, normalizeName, type Assignment, type AssignmentId } from '../core/grading/assignment.ts';
-import { LANGUAGES, type Language } from '../core/locale/languages.ts';
+import type { LanguageTag } from '../core/locale/languages.ts';
+import { languageTag } from '../core/locale/language-tags.ts';
 
 /** The settings encoded in a class link. */
 export interface ClassPlan {
@@ -7,7 +8,7 @@ export interface ClassPlan {
 	/** Lesson IDs in teaching order. Empty means the whole course. */
 	lessons: readonly string[];
 	/** The class's language, or undefined to use each learner's preference. */
-	language?: Language;
+	language?: LanguageTag;
 	/** Text size in per cent. */
 	size: (typeof TEXT_SIZES)[number];
 	/** IDs of the lessons to hand in by the due date. Links of version 3 have none, and assign all of `lessons`. */
@@ -81,7 +82,7 @@ export function readPlan(text: string): ClassPlan | undefined {
 	const textIn = (key: string): string | undefined => plan.get(key)?.trim().slice(0, MAX_LABEL_LENGTH);
 	const name = textIn('name');
 	if (!name) return undefined;
-	const language = LANGUAGES.find((known) => known === plan.get('lang'));
+	const language = languageTag(plan.get('lang') ?? '');
 	const size = TEXT_SIZES.find((known) => String(known) === plan.get('size')) ?? 100;
 	const idsIn = (key: string): string[] => [...new Set(plan.get(key)?.split('.').filter(Boolean))];
 	const title = textIn('label') ?? textIn('title');

@@ -1,9 +1,10 @@
+import { dirname } from 'node:path';
 import { figuresOf } from '../core/lesson/figure/figure.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
-import { languageOfName, LESSON_FILES } from '../site/find-lessons.ts';
+import { languageOfName, LESSON_FILE, skippedFiles } from '../site/find-lessons.ts';
 import { addCurious } from './lessons/curious/curious-learner.ts';
 import { testMutants } from './lessons/mutants/test-mutants.ts';
 import { newLesson } from './lessons/new.ts';
@@ -24,7 +25,8 @@ import {
 import { REAL_OPTIONS, testForReal } from './real/lesson-test.ts';
 import { lintLanguages, testLanguages } from './lessons/test.ts';
 import { startTranslations } from './lessons/translate.ts';
-import { isLanguage, LANGUAGES, type Language } from '../core/locale/languages.ts';
+import type { LanguageTag } from '../core/locale/languages.ts';
+import { languageTag, tagProblem } from '../core/locale/language-tags.ts';
 
 const SEEDS = 32;
 
@@ -32,7 +34,7 @@ export const LESSON_FORMS = [
 	['new ID', 'create a lesson with one working step, in both languages'],
 	['from POST.md', 'turn a blog post into a lesson, in the folder --out DIR'],
 	['record FILE', 'turn a saved recording, or a script for "swarmlab exec", into a lesson'],
-	['translate DIR', 'start the translations that a lesson lacks; they only have words'],
+	['translate DIR', 'start a translation, into any --language; it only has words'],
 	['preview ID|DIR', 'open a lesson in the browser and show every change as you save it'],
 	['lint [DIR|FILE…]', 'check lessons without running them; takes seconds'],
 	['test [DIR|FILE…]', 'run lessons and check everything they promise']
@@ -58,7 +60,7 @@ export const LESSON_OPTIONS: readonly OptionRow[] = [
 		value: 'DIR',
 		text: "from: the lesson's folder, whose name is its ID (default: in lessons, named after the post)"
 	},
-	{ name: 'language', value: 'TAG', text: 'new: the language you write in (default en); translate: only this one' },
+	{ name: 'language', value: 'TAG', text: 'new, translate: the language you write in, such as de or pt-BR' },
 	{ name: 'port', value: 'N', text: 'preview: port of the page (default 5173)' },
 	...REAL_OPTIONS
 ];
@@ -93,10 +95,11 @@ export async function lesson(argv: readonly string[]): Promise<number> {
 	}
 }
 
-function languageIn(options: Options): Language | undefined {
+function languageIn(options: Options): LanguageTag | undefined {
 	if (!options.has('language')) return undefined;
-	const tag = options.text('language', '');
-	if (!isLanguage(tag)) throw new UsageError(`there's no language ${tag}. Use ${LANGUAGES.join(' or ')}`);
+	const text = options.text('language', '');
+	const tag = languageTag(text);
+	if (!tag) throw new UsageError(tagProblem(text));
 	return tag;
 }
 
@@ -159,9 +162,7 @@ async function checkLessons(verb: 'test' | 'lint', paths: readonly string[], opt
 	});
 	const problems = reports.flatMap((report) => report.problems);
 	if (files.length === 0)
-		problems.push(
-			`no lessons found in ${paths.join(', ') || 'lessons'}. A lesson is a folder with ${LESSON_FILES.join(' or ')}.`
-		);
+		problems.push(`no lessons found in ${paths.join(', ') || 'lessons'}. A lesson is a folder with ${LESSON_FILE}.`);
 	const count = mistakes.length + problems.length;
 	if (options.has('json')) {
 		process.stdout.write(`${JSON.stringify({ reports, problems: [...mistakes, ...problems] })}\n`);
@@ -176,6 +177,8 @@ async function checkLessons(verb: 'test' | 'lint', paths: readonly string[], opt
 	if (verb === 'test' && options.has('mutate')) process.stdout.write(renderSurvivors(reports, located));
 	if (verb === 'test' && options.has('curious')) process.stdout.write(renderDetours(reports, located));
 	for (const { warnings } of reports) for (const text of warnings) process.stdout.write(`Warning: ${located(text)}\n`);
+	for (const folder of new Set(files.filter(({ path }) => languageOfName(path)).map(({ path }) => dirname(path))))
+		for (const text of skippedFiles(folder)) process.stdout.write(`Warning: ${text}\n`);
 	for (const problem of problems) process.stdout.write(`${located(problem)}\n`);
 	for (const { id, language, path, shown } of files)
 		if (languageOfName(path) !== language && !lessons.some((one) => one.id === id))

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { LESSON_FILES } from '../site/find-lessons.ts';
+import { LESSON_FILE } from '../site/find-lessons.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
@@ -131,9 +131,7 @@ async function writeLessons(
 	const paths = own.length === 0 || withCourse ? [...own, COURSE] : own;
 	const { lessons, essays, course } = readLessons(paths);
 	if (lessons.length + essays.length === 0)
-		throw new InputError(
-			`no lessons found in ${own.join(', ')}. A lesson is a folder with ${LESSON_FILES.join(' or ')}.`
-		);
+		throw new InputError(`no lessons found in ${own.join(', ')}. A lesson is a folder with ${LESSON_FILE}.`);
 	for (const { file, lesson } of [...lessons, ...essays])
 		for (const { line, problem } of [...(lesson.misfits ?? []), ...(lesson.warnings ?? [])])
 			process.stderr.write(`Warning: ${file.shown}:${line}: ${problem}\n`);

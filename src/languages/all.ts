@@ -10,7 +10,7 @@ import type * as Page from './en/page.ts';
 import type * as Preview from './en/preview.ts';
 import type * as Report from './en/test-report.ts';
 import type * as Turn from './en/turn.ts';
-import { LANGUAGES, type Language } from '../core/locale/languages.ts';
+import { folderOf, LANGUAGES, type Language } from '../core/locale/languages.ts';
 
 type Texts = typeof Page &
 	typeof Preview &
@@ -29,17 +29,17 @@ const loaded = new Map<Language, Texts>();
 export async function loadLanguages(): Promise<void> {
 	for (const language of LANGUAGES) {
 		const modules = await Promise.all<object>([
-			import(`./${language}/page.ts`),
-			import(`./${language}/preview.ts`),
-			import(`./${language}/authoring.ts`),
-			import(`./${language}/cluster.ts`),
-			import(`./${language}/editor.ts`),
-			import(`./${language}/fault-cards.ts`),
-			import(`./${language}/incident.ts`),
-			import(`./${language}/observations.ts`),
-			import(`./${language}/test-report.ts`),
-			import(`./${language}/turn.ts`),
-			import(`./${language}/connect.ts`)
+			import(`./${folderOf(language, 'page.ts')}/page.ts`),
+			import(`./${folderOf(language, 'preview.ts')}/preview.ts`),
+			import(`./${folderOf(language, 'authoring.ts')}/authoring.ts`),
+			import(`./${folderOf(language, 'cluster.ts')}/cluster.ts`),
+			import(`./${folderOf(language, 'editor.ts')}/editor.ts`),
+			import(`./${folderOf(language, 'fault-cards.ts')}/fault-cards.ts`),
+			import(`./${folderOf(language, 'incident.ts')}/incident.ts`),
+			import(`./${folderOf(language, 'observations.ts')}/observations.ts`),
+			import(`./${folderOf(language, 'test-report.ts')}/test-report.ts`),
+			import(`./${folderOf(language, 'turn.ts')}/turn.ts`),
+			import(`./${folderOf(language, 'connect.ts')}/connect.ts`)
 		]);
 		const { cluster, ...texts } = Object.assign({}, ...modules) as Texts & typeof Cluster;
 		loaded.set(language, texts);

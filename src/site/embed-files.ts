@@ -8,15 +8,26 @@ import type { Tree } from '../app/embed/loader/tree.ts';
 import { predictionsOf, type Lesson } from '../core/lesson/lesson-types.ts';
 import { joinsAtStart } from '../core/world/cluster-shape.ts';
 import { textsIn } from '../languages/all.ts';
-import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../core/locale/languages.ts';
+import {
+	byLanguage,
+	LANGUAGES,
+	pageLanguageOf,
+	SOURCE_LANGUAGE,
+	type Language,
+	type LanguageTag,
+	type Translated
+} from '../core/locale/languages.ts';
 import { escapeText } from '../core/formats/html.ts';
 import { badge, previewImage } from './previews/image.ts';
 import { pictureStyles, type LessonPictures, type Pictures } from './previews/picture.ts';
+import { siteLanguages, translated, versionIn } from './site-languages.ts';
 
 interface Preview {
 	/** The ID of a step whose question the pictures answer. */
 	answers?: string | undefined;
-	texts: Record<Language, PreviewTexts>;
+	texts: Translated<PreviewTexts>;
+	/** The lesson in each of its languages. */
+	versions?: readonly Lesson[];
 	nodes: PreviewNode[];
 	pictures?: LessonPictures | undefined;
 }
@@ -57,7 +68,7 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 	write('_missing', { texts: byLanguage((language) => missingLessonTexts(language, sandbox[language])), nodes: [] });
 	const drills = byLanguage((language) => drillTexts(language, sandbox[language]));
 	write('_drill', { texts: drills, nodes: DRILL_NODES });
-	const draw = (name: string, language: Language, image: string): void =>
+	const draw = (name: string, language: LanguageTag, image: string): void =>
 		writeFileSync(join(folder, `${language === SOURCE_LANGUAGE ? name : `${name}.${language}`}.svg`), image);
 	for (const language of LANGUAGES) {
 		const t = textsIn(language).preview;
@@ -74,12 +85,12 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 		const nodes = nodesOf(cluster.machines, false).map(
 			(node) => members.find(({ name }) => name === node.name) ?? node
 		);
-		const texts = byLanguage((language) => textsOf(language, nodes, kB, own));
+		const texts = translated(siteLanguages(own), (language) => textsOf(language, nodes, kB, own));
 		const drawn = pictures?.get(id);
 		const asking = own[0]!.steps.find((step) => step.id === own[0]!.preview && predictionsOf(step).length > 0);
-		write(id, { texts, nodes, pictures: drawn, answers: asking?.id });
+		write(id, { texts, versions: own, nodes, pictures: drawn, answers: asking?.id });
 		for (const { language, summary } of own)
-			draw(id, language, previewImage({ ...texts[language], summary }, nodes, drawn?.[language].wide));
+			draw(id, language, previewImage({ ...texts[language]!, summary }, nodes, drawn?.[pageLanguageOf(language)].wide));
 		if (address !== undefined) writeOembed(site, own[0]!, address);
 	}
 }
@@ -105,10 +116,12 @@ export function postPreviews(live: string): [path: string, script: string][] {
 /** Reads an embedded lab's download size from embed-live.html, in kB. */
 const downloadSize = (live: string): number => Number(/data-embed="(\d+)"/.exec(live)?.[1]);
 
-function previewScript({ texts, nodes, pictures, answers }: Preview): string {
+function previewScript({ texts, versions = [], nodes, pictures, answers }: Preview): string {
 	const all = Object.values(pictures ?? {}).flatMap(({ wide, narrow }) => [wide, narrow]);
 	const preview: PreviewData = {
-		texts: byLanguage((language) => cardOf(texts[language], pictures?.[language])),
+		texts: translated(Object.keys(texts), (tag) =>
+			cardOf(texts[tag]!, pageLanguageOf(tag), versionIn(versions, tag)?.language, pictures)
+		),
 		nodes,
 		asking: answers ? `[step="${answers}"],[steps="${answers}"],[steps^="${answers}.."]` : ':not(*)',
 		styles: PREVIEW_STYLES + pictureStyles(all, 'both')
@@ -116,13 +129,15 @@ function previewScript({ texts, nodes, pictures, answers }: Preview): string {
 	return `document.currentScript.preview=${JSON.stringify(preview)};\n`;
 }
 
-function cardOf(t: PreviewTexts, picture: LessonPictures[Language] | undefined): Card {
+/** @param written the language of the title, if it's a lesson's. The host page may have yet another one. */
+function cardOf(t: PreviewTexts, lang: Language, written: LanguageTag = lang, pictures?: LessonPictures): Card {
+	const picture = pictures?.[lang];
 	const mark: Tree = ['svg', { class: 'mark', width: 20, viewBox: '0 0 24 24' }, ...MARK];
-	const offerOf = (label: string): Tree[] => [['b', {}, t.head], ['span', {}, t.text], button(label)];
+	const offerOf = (label: string): Tree[] => [['b', { lang }, t.head], ['span', { lang }, t.text], button(label)];
 	return {
 		...t,
-		header: ['header', {}, mark, ['b', {}, t.title], ['span', {}, t.aside]],
-		...(picture && { picture: ['div', { class: 'diagram picture' }, picture.wide.tree, picture.narrow.tree] }),
+		header: ['header', { lang }, mark, ['b', { lang: written }, t.title], ['span', {}, t.aside]],
+		...(picture && { picture: ['div', { class: 'diagram picture', lang }, picture.wide.tree, picture.narrow.tree] }),
 		offer: offerOf(t.start),
 		...(t.watch !== undefined && { watchOffer: offerOf(t.watch) })
 	};
@@ -130,13 +145,13 @@ function cardOf(t: PreviewTexts, picture: LessonPictures[Language] | undefined):
 
 /** @param kB the download size of an embedded lab, excluding its lesson */
 function textsOf(
-	language: Language,
+	language: LanguageTag,
 	nodes: readonly PreviewNode[],
 	kB: number,
 	lessons: readonly Lesson[] = []
 ): PreviewTexts {
-	const t = textsIn(language).preview;
-	const lesson = lessons.find((one) => one.language === language) ?? lessons[0];
+	const t = textsIn(pageLanguageOf(language)).preview;
+	const lesson = versionIn(lessons, language);
 	const title = lesson?.title ?? t.sandbox;
 	// Count only swarm members, not extra machines such as a laptop or a file server.
 	const isInside = (node: PreviewNode): boolean =>
@@ -191,7 +206,7 @@ function externalLessonTexts(language: Language, sandbox: PreviewTexts): Preview
  */
 function writeOembed(site: string, { id, title, language }: Lesson, address: string): void {
 	const base = address.replace(/(?<!\/)\/*$/, '/');
-	const frame = `<iframe src="${escapeText(`${base}embed.html?lesson=${encodeURIComponent(id)}`)}" title="${escapeText(textsIn(language).preview.frame(title))}" width="${SIZE.width}" height="${SIZE.height}" loading="lazy" referrerpolicy="no-referrer" style="border:0;max-width:100%"></iframe>`;
+	const frame = `<iframe src="${escapeText(`${base}embed.html?lesson=${encodeURIComponent(id)}`)}" title="${escapeText(textsIn(pageLanguageOf(language)).preview.frame(title))}" width="${SIZE.width}" height="${SIZE.height}" loading="lazy" referrerpolicy="no-referrer" style="border:0;max-width:100%"></iframe>`;
 	const answer = {
 		version: '1.0',
 		type: 'rich',

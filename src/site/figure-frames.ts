@@ -5,7 +5,7 @@ import { escapeText } from '../core/formats/html.ts';
 import { figuresOf } from '../core/lesson/figure/figure.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import type * as Words from '../languages/en/figure-frame.ts';
-import { LANGUAGES, type Language } from '../core/locale/languages.ts';
+import { folderOf, LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { figureListScript, readFigureList } from './figure-list.ts';
 import { figureHtml } from './stills/figure-html.ts';
 import { styleElement, type Rendered } from './stills/render-component.ts';
@@ -32,7 +32,9 @@ export async function writeFigureFrames(
 	const index = readFileSync(join(site, 'index.html'), 'utf8');
 	const list = readFigureList(site);
 	for (const language of LANGUAGES) {
-		const { figureFrame: t } = (await import(`../languages/${language}/figure-frame.ts`)) as typeof Words;
+		const { figureFrame: t } = (await import(
+			`../languages/${folderOf(language, 'figure-frame.ts')}/figure-frame.ts`
+		)) as typeof Words;
 		const write = (name: string, title: string, { html, styles }: Rendered): void => {
 			const file = figureFrame(name, language);
 			const body = `${html}<p id="missing" role="alert">${escapeText(t.notLoaded)}</p>`;

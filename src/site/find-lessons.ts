@@ -14,19 +14,62 @@ import { Mistakes } from '../core/lesson/parse/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse/parse.ts';
 import { missingOriginal, originalOf, parseTranslation, type LessonText } from '../core/lesson/translation/read.ts';
 import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
-import { LANGUAGE_INFO, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../core/locale/languages.ts';
+import {
+	isLanguage,
+	LANGUAGE_INFO,
+	LANGUAGES,
+	SOURCE_LANGUAGE,
+	type Language,
+	type LanguageTag
+} from '../core/locale/languages.ts';
+import { languageTag, tagProblem, withPageLanguages } from '../core/locale/language-tags.ts';
 import { InputError } from './input-error.ts';
 import { savedFiles } from './lesson-folder.ts';
 import { shownPath } from './shown-path.ts';
 
-/** The names that a lesson's files can have. */
-export const LESSON_FILES = LANGUAGES.map((language) => `${language}.md`);
+/** Describes the names that a lesson's files can have, for messages. */
+export const LESSON_FILE = 'a file named after its language, such as en.md';
 
 /**
  * Returns the language that a lesson's file name stands for. Ignores case on every platform, as Windows and macOS do.
  */
-export const languageOfName = (path: string): Language | undefined =>
-	LANGUAGES.find((language) => `${language}.md`.toLowerCase() === basename(path).toLowerCase());
+export const languageOfName = (path: string): LanguageTag | undefined =>
+	/\.md$/i.test(path) ? languageTag(basename(path).slice(0, -3)) : undefined;
+
+/**
+ * Returns the paths of the lesson's files in a folder, by language, with the page's languages first. Notes can be named
+ * like a language, as to-do.md is, so a file in any other language must also start with settings.
+ */
+function lessonFilesIn(folder: string): Map<LanguageTag, string> {
+	const named = namesIn(folder).flatMap((name) => languageOfName(name) ?? []);
+	return new Map(
+		withPageLanguages(named).flatMap((language) => {
+			const path = named.includes(language) && fileIn(folder, `${language}.md`);
+			return path && (isLanguage(language) || hasSettings(path)) ? [[language, path]] : [];
+		})
+	);
+}
+
+/** True if a file starts with front matter. One that can't be decoded counts too, so that reading it reports why. */
+function hasSettings(path: string): boolean {
+	return statSync(path).isFile() && new Mistakes(path, []).recover(() => /^\s*---/.test(readText(path))) !== false;
+}
+
+/** Returns a warning for each file in a lesson's folder that seems meant as a translation, but isn't read as one. */
+export function skippedFiles(folder: string): string[] {
+	const read = [...lessonFilesIn(folder).values()];
+	return namesIn(folder).flatMap((name) => {
+		const path = join(folder, name);
+		if (!/\.md$/i.test(name) || read.includes(path) || !statSync(path).isFile()) return [];
+		const skipped = `${shownPath(path)}:1: this file is skipped, because`;
+		if (languageOfName(name))
+			return name.length === 'en.md'.length
+				? `${skipped} it doesn't start with settings between two lines of ---.`
+				: [];
+		const isTranslation = /^original:/m.test(readFileSync(path, 'latin1'));
+		return isTranslation ? `${skipped} ${tagProblem(name.slice(0, -3))}.` : [];
+	});
+}
 
 /** Finds a file in a folder, ignoring case. Returns its path, or undefined if it's missing. */
 export function fileIn(folder: string, name: string): string | undefined {
@@ -46,7 +89,7 @@ function namesIn(folder: string): string[] {
 
 export interface LessonFile {
 	id: string;
-	language: Language;
+	language: LanguageTag;
 	/** Absolute path. */
 	path: string;
 	/** Path for messages, relative to the current folder. */
@@ -93,9 +136,7 @@ export function findLessons(paths: readonly string[]): { files: LessonFile[]; es
 		course = mergeCourses(course, loadCourse(hasLesson(path) ? dirname(path) : path));
 		const known = new Set(files.map(({ id }) => id));
 		for (const folder of folders.filter((one) => !known.has(basename(one)))) {
-			for (const language of LANGUAGES) {
-				const file = fileIn(folder, `${language}.md`);
-				if (!file) continue;
+			for (const [language, file] of lessonFilesIn(folder)) {
 				files.push({ id: basename(folder), language, path: file, shown: shownPath(file) });
 				if (folder !== path) unnamed.add(files.at(-1)!);
 			}
@@ -240,7 +281,7 @@ function readImages(file: string | undefined): ScriptedImage[] {
 
 /** True if the folder directly contains a lesson file. */
 export function hasLesson(folder: string): boolean {
-	return namesIn(folder).some(languageOfName);
+	return lessonFilesIn(folder).size > 0;
 }
 
 /**

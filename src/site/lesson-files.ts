@@ -7,7 +7,13 @@ import { termIn } from '../core/lesson/course/glossary.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { expectedAnswers } from '../app/catalog/expected-answers.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
-import { SOURCE_LANGUAGE, byLanguage, inLanguage, type Language } from '../core/locale/languages.ts';
+import {
+	byLanguage,
+	inLanguage,
+	SOURCE_LANGUAGE,
+	type LanguageTag,
+	type Translated
+} from '../core/locale/languages.ts';
 import { cheatSheet } from './cheat-sheet/cheat-sheet.ts';
 import { otherEditions, withFormerNetwork } from './editions.ts';
 import { checkLinks } from './essay/check-links.ts';
@@ -16,6 +22,7 @@ import { readText, type LessonFile } from './find-lessons.ts';
 import { INDEX } from './page-index.ts';
 import { readyPlans } from './ready-plans/ready-plans.ts';
 import { searchIndex } from './search-index.ts';
+import { siteLanguages, translated, versionIn } from './site-languages.ts';
 
 /** A parsed lesson in one language, with its source file. */
 export interface ReadLesson {
@@ -53,9 +60,10 @@ export function lessonFiles(
 		course,
 		lessons.map(({ lesson }) => lesson.id)
 	);
-	const allIn = (language: Language): Lesson[] => ids.flatMap((id) => lessonIn(shown, id, language) ?? []);
+	const languages = siteLanguages(shown);
+	const allIn = (language: LanguageTag): Lesson[] => ids.flatMap((id) => lessonIn(shown, id, language) ?? []);
 	const written = essays.map(({ lesson }) => lesson);
-	const essaysIn = (language: Language): Lesson[] =>
+	const essaysIn = (language: LanguageTag): Lesson[] =>
 		written.filter((essay) => essay === lessonIn(written, essay.id, language));
 	const sources = lessons.map(({ file }) => file);
 	const plans = byLanguage((language) =>
@@ -66,6 +74,7 @@ export function lessonFiles(
 		return others.length > 0 ? { ...entry, editions: add(`${entry.id}/editions`, others) } : entry;
 	};
 	const index: SiteIndex = {
+		languages,
 		chapters: course.chapters.map(({ id, title }) => inAllLanguages(title, id)),
 		lessons: ids.map((id) => {
 			const chapter = course.chapters.findIndex((one) => one.lessons.includes(id));
@@ -73,26 +82,26 @@ export function lessonFiles(
 			const data = own.map((lesson) => [lesson.language, add(`${id}/${lesson.language}`, forPage(lesson))]);
 			return {
 				id,
-				title: byLanguage((language) => lessonIn(own, id, language)!.title),
+				title: translated(siteLanguages(own), (language) => lessonIn(own, id, language)!.title),
 				...(chapter >= 0 && { chapter }),
 				...(course.chapters[chapter]?.stage?.optional && { optional: true }),
-				files: Object.fromEntries(data) as Partial<Record<Language, string>>
+				files: Object.fromEntries(data) as Record<LanguageTag, string>
 			};
 		}),
 		course: add('course', courseEntries(ids, shown, course).map(withEditions)),
 		...(plans[SOURCE_LANGUAGE].length > 0 && { plans: add('plans', plans) }),
-		glossary: byLanguage((language) =>
+		glossary: translated(languages, (language) =>
 			add(
 				`glossary-${language}`,
 				[...course.glossary.keys()].map((term) => termIn(course.glossary, term, language))
 			)
 		),
-		search: byLanguage((language) =>
+		search: translated(languages, (language) =>
 			add(`search-${language}`, searchIndex(allIn(language), course.glossary, language, essaysIn(language)))
 		),
 		cheatSheet: byLanguage((language) => add(`cheat-sheet-${language}`, cheatSheet(allIn(language)))),
 		...(essays.length > 0 && {
-			essays: byLanguage((wanted) =>
+			essays: translated(siteLanguages([...shown, ...written]), (wanted) =>
 				essaysIn(wanted).map(({ id, language, title, minutes }) => ({
 					page: essayPageName(id, language),
 					title,
@@ -131,15 +140,11 @@ export function inOrder(course: Course, ids: readonly string[]): string[] {
 	return [...new Set([...listed, ...ids])];
 }
 
-/** Returns a lesson in the given language, falling back to English and then to any language. */
-function lessonIn(lessons: readonly Lesson[], id: string, language: Language): Lesson | undefined {
-	const own = lessons.filter((lesson) => lesson.id === id);
-	return (
-		own.find((lesson) => lesson.language === language) ??
-		own.find((lesson) => lesson.language === SOURCE_LANGUAGE) ??
-		own[0]
+const lessonIn = (lessons: readonly Lesson[], id: string, language: LanguageTag): Lesson | undefined =>
+	versionIn(
+		lessons.filter((lesson) => lesson.id === id),
+		language
 	);
-}
 
 /** Returns the course outline: each lesson's chapter, title, summary and steps. */
 export function courseEntries(ids: readonly string[], lessons: readonly Lesson[], course: Course): CourseEntry[] {
@@ -224,12 +229,12 @@ function chapterEntry(chapter: Chapter): CourseEntry['chapter'] {
 
 /** Expands a text to all languages, using fallbacks. Authors may give a plain string, or only some languages. */
 function inAllLanguages(
-	text: Partial<Record<Language, string>> | string | undefined,
+	text: Partial<Record<LanguageTag, string>> | string | undefined,
 	fallback: string
-): Record<Language, string> {
-	const texts: Partial<Record<Language, string | undefined>> =
+): Translated<string> {
+	const texts: Partial<Record<LanguageTag, string | undefined>> =
 		typeof text === 'object' ? text : { [SOURCE_LANGUAGE]: text };
-	return byLanguage((language) => inLanguage(texts, language) ?? fallback);
+	return translated(Object.keys(texts), (language) => inLanguage(texts, language) ?? fallback);
 }
 
 /**

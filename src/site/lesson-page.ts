@@ -14,9 +14,11 @@ import { mainSteps, checksOf, type Block, type FigureRow, type Lesson } from '..
 import { ClusterView } from '../core/view/cluster.ts';
 import type { MachineMark } from '../core/view/machine-mark.ts';
 import { textsIn } from '../languages/all.ts';
-import { SOURCE_LANGUAGE, LANGUAGE_INFO, LANGUAGES, type Language } from '../core/locale/languages.ts';
+import { pageLanguageOf, SOURCE_LANGUAGE, type Language, type LanguageTag } from '../core/locale/languages.ts';
+import { directionOf, nameOf } from '../core/locale/language-tags.ts';
 import { escapeText } from '../core/formats/html.ts';
 import type { FirstScreen } from './first-screen.ts';
+import { siteLanguages, versionIn } from './site-languages.ts';
 
 /** Matches the app's script tags, except for the `async` script that starts the worker. */
 const SCRIPTS = /<script type="module"(?! async)[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g;
@@ -25,9 +27,10 @@ const SCRIPTS = /<script type="module"(?! async)[^>]*><\/script>|<link rel="modu
  * CSS that hides all languages but the reader's. Without JavaScript, it shows the source language unless the URL
  * fragment selects another.
  */
-const ONE_LANGUAGE = `${LANGUAGES.map(
-	(one) => `:root:lang(${one}) .first:not(:lang(${one})${one === SOURCE_LANGUAGE ? ',:target' : ''}),`
-).join('')}.first:target~.first{display:none}`;
+const oneLanguage = (languages: readonly LanguageTag[]): string =>
+	`${languages
+		.map((one) => `:root[data-language=${one}] .first:not(#${one}${one === SOURCE_LANGUAGE ? ',:target' : ''}),`)
+		.join('')}:root:not([data-language]) .first:not(#${SOURCE_LANGUAGE},:target),.first:target~.first{display:none}`;
 
 /**
  * Returns index.html with a lesson's first step prerendered, so that it's readable before the scripts load. The live
@@ -35,15 +38,17 @@ const ONE_LANGUAGE = `${LANGUAGES.map(
  * @param index the built index.html
  * @param lessons the same lesson in each of its languages
  * @param screen the terminals' initial contents; if omitted, they're left empty
+ * @param languages the languages that the site offers
  */
 export function lessonPage(
 	index: string,
 	css: string,
 	lessons: readonly Lesson[],
 	course: Course,
-	screen?: FirstScreen
+	screen?: FirstScreen,
+	languages: readonly LanguageTag[] = siteLanguages(lessons)
 ): string {
-	const main = lessons.find(({ language }) => language === SOURCE_LANGUAGE) ?? lessons[0]!;
+	const main = versionIn(lessons, SOURCE_LANGUAGE)!;
 	const title = escapeText(`${main.title} · Swarmlab`);
 	const summary = escapeText(main.summary);
 	const head = [
@@ -55,9 +60,9 @@ export function lessonPage(
 		`<meta property="og:description" content="${summary}" />`
 	];
 	// Put the source language last. Without scripts, the linked translation can only hide the elements after it.
-	const views = LANGUAGES.toReversed().map((language) =>
-		firstView(lessons.find((lesson) => lesson.language === language) ?? main, language, course, screen)
-	);
+	const views = languages
+		.toReversed()
+		.map((tag) => firstView(versionIn(lessons, tag)!, tag, languages, course, screen));
 	let page = index;
 	const replace = (part: RegExp, by: string): void => {
 		if (!part.test(page)) throw new Error(`index.html has no ${String(part)}`);
@@ -72,7 +77,7 @@ export function lessonPage(
 	replace(/<title>[^<]*<\/title>/, head.join('\n\t\t'));
 	replace(
 		/(?=<\/head>)/,
-		`<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}${ONE_LANGUAGE}</style>\n\t`
+		`<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}${oneLanguage(languages)}</style>\n\t`
 	);
 	// Defer the scripts in a template, because compiling them would delay the first layout. The early script activates
 	// them afterwards.
@@ -91,10 +96,17 @@ export function lessonPage(
 }
 
 /** Renders the lesson's initial view as static HTML. Parts that need the simulation are left empty. */
-function firstView(lesson: Lesson, language: Language, course: Course, screen: FirstScreen | undefined): string {
+function firstView(
+	lesson: Lesson,
+	tag: LanguageTag,
+	languages: readonly LanguageTag[],
+	course: Course,
+	screen: FirstScreen | undefined
+): string {
+	const language = pageLanguageOf(tag);
 	const t = textsIn(language).page;
 	const step = lesson.steps[0]!;
-	const chapter = course.chapters.find(({ id }) => id === lesson.chapter)?.title[language];
+	const chapter = course.chapters.find(({ id }) => id === lesson.chapter)?.title[tag];
 	const open = visibleBlocks(step, {});
 	const closing: readonly Block[] = closingOf(step);
 	const isShown = (block: Block): boolean => open.includes(block) && !closing.includes(block);
@@ -105,21 +117,22 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 	const cells = mainSteps(lesson.steps).map(({ challenge }, i) =>
 		cell(i === 0 ? 'here' : challenge ? 'challenge' : '')
 	);
-	const other = LANGUAGES.filter((one) => one !== language)
-		.map((one) => `<a href="#${one}" lang="${one}">${LANGUAGE_INFO[one].name}</a>`)
+	const other = languages
+		.filter((one) => one !== tag)
+		.map((one) => `<a href="#${one}" lang="${one}">${nameOf(one)}</a>`)
 		.join(' ');
-	return `<div class="first" lang="${language}" id="${language}">
+	return `<div class="first" lang="${language}" id="${tag}">
 <header class="first-bar outline-bar">${MARK}<span class="outline-word">swarmlab</span><p>${
 		chapter ? `<span>${escapeText(chapter)}</span><i>/</i>` : ''
-	}<strong>${escapeText(lesson.title)}</strong></p></header>
+	}<strong ${ownText(lesson)}>${escapeText(lesson.title)}</strong></p></header>
 <div class="first-page">
 <main class="first-lesson">
 <div class="first-text">
 <p class="first-steps"><span>${cells.join('')}</span>${t.step.of(1, mainSteps(lesson.steps).length)}</p>
 <noscript><p class="note"><span>${t.step.withoutScripts} ${other}</span></p></noscript>
-${lesson.language === language ? '' : `<p class="note">${icon('question', 18)}${t.step.notTranslated}</p>`}<h1>${escapeText(step.title)}</h1>
+${lesson.language === tag ? '' : `<p class="note">${icon('question', 18)}${t.step.notTranslated(nameOf(tag, language))}</p>`}<h1 ${ownText(lesson)}>${escapeText(step.title)}</h1>
 <article lang="${lesson.language}">
-${[prose(lesson.intro), ...html(step.blocks.filter(isShown)), later && `<noscript>${later}</noscript>`].filter(Boolean).join('\n')}
+${[prose(lesson.intro, lesson), ...html(step.blocks.filter(isShown)), later && `<noscript>${later}</noscript>`].filter(Boolean).join('\n')}
 </article>
 </div>
 ${goalsHtml(lesson, language)}
@@ -136,7 +149,7 @@ function goalsHtml(lesson: Lesson, language: Language): string {
 	const checks = checksOf(step);
 	const hold = blockerOf(step, {}, false, () => false);
 	const rows = visibleGoals(step, hold, []).map(
-		(i) => `<li>${cell('')}<span>${withoutButtons(checks[i]!.goal)}</span></li>`
+		(i) => `<li>${cell('')}<span ${ownText(lesson)}>${withoutButtons(checks[i]!.goal)}</span></li>`
 	);
 	if (hold && !('awaited' in hold))
 		rows.push(
@@ -162,17 +175,17 @@ function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 		case 'html':
 		case 'checklist':
 		case 'download':
-			return prose(block.html);
+			return prose(block.html, lesson);
 		case 'turn': {
 			const { title, show } = textsIn(language).turn;
 			const { blocks } = lesson.steps[0]!;
 			const cards = blocks.slice(blocks.indexOf(block) + 1).slice(0, block.cards);
 			const summary = cards[0]?.type === 'change' ? show.change : cards.length > 1 ? show.commands : show.command;
 			const hidden = cards.map((card) => blockHtml(card, lesson, language)).join('');
-			return `<div class="first-turn"><b>${title}</b>${prose(block.html)}<details><summary>${summary}</summary>${hidden}</details></div>`;
+			return `<div class="first-turn" lang="${language}"><b>${title}</b>${prose(block.html, lesson)}<details><summary>${summary}</summary>${hidden}</details></div>`;
 		}
 		case 'note':
-			return `<div class="note">${icon('question', 18)}${prose(block.html, 'prose small')}</div>`;
+			return `<div class="note">${icon('question', 18)}${prose(block.html, lesson, 'prose small')}</div>`;
 		case 'command': {
 			const { node, text } = block.command;
 			const shown = showCommand(text, node, new ClusterView(), t.command.blank);
@@ -180,7 +193,8 @@ function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 		}
 		case 'fault': {
 			const machines = lesson.cluster.machines.map(({ name }) => name);
-			const words = faultWords(block.text, machines, textsIn(lesson.language).faultCards) ?? t.command.fault;
+			const words =
+				faultWords(block.text, machines, textsIn(pageLanguageOf(lesson.language)).faultCards) ?? t.command.fault;
 			const typed = `fault ${block.text}`.replaceAll('|', '\\|');
 			return commandHtml(words.replaceAll('`', ''), icon('bolt', 16), typed, t.command.act, language);
 		}
@@ -192,20 +206,20 @@ function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 			return `<pre>${escapeText([`${shortPath(path)} (${machine})`, ...lines].join('\n'))}</pre>`;
 		}
 		case 'predict':
-			return `<section><p>${icon('flag', 16)}${t.predict.before}</p><h2>${withoutButtons(block.ask)}</h2></section>`;
+			return `<section lang="${language}"><p>${icon('flag', 16)}${t.predict.before}</p><h2 ${ownText(lesson)}>${withoutButtons(block.ask)}</h2></section>`;
 		case 'figure': {
 			const ways = block.rows.map(rowHtml);
 			return `<figure class="first-boxes">${ways.join('')}<figcaption>${escapeText(block.caption)}</figcaption></figure>`;
 		}
 		case 'simulation':
-			return figureHtml(block, language);
+			return figureHtml(block, lesson, language);
 		default:
 			return '';
 	}
 }
 
-const figureHtml = ({ figure, early }: FigureBlock, language: Language): string =>
-	early?.[language] ?? prose(`<p>${escapeText(figure.caption)}</p>`, 'prose small');
+const figureHtml = ({ figure, early }: FigureBlock, lesson: Lesson, language: Language): string =>
+	early?.[language] ?? prose(`<p>${escapeText(figure.caption)}</p>`, lesson, 'prose small');
 
 /**
  * Renders a static copy of Command.svelte, with machine, command and hint in one row if they fit. No script can measure
@@ -219,7 +233,7 @@ function commandHtml(name: string, glyph: string, shown: string, hint: string, l
 	const pieces = shown
 		.split(/(\s+)/)
 		.map((piece) => (piece.startsWith('-') ? `<i>${escapeText(piece)}</i>` : escapeText(piece)));
-	return `${rule}<div class="first-command needs-${needed}"${isTall ? ` style="${escapeText(TALL)}"` : ''}><span>${glyph}${escapeText(name)}</span><code>${pieces.join('')}</code><small>${hint}</small></div>`;
+	return `${rule}<div class="first-command needs-${needed}" lang="${language}"${isTall ? ` style="${escapeText(TALL)}"` : ''}><span>${glyph}${escapeText(name)}</span><code>${pieces.join('')}</code><small>${hint}</small></div>`;
 }
 
 const TALL =
@@ -243,8 +257,11 @@ const ARROW =
 const MARK =
 	'<svg class="first-mark" viewBox="0 0 24 24" aria-hidden="true"><path d="M12 1.05 16.76 3.8v5.5L12 12.05 7.24 9.3V3.8z"/><path d="M6.71 10.45 11.47 13.2v5.5l-4.76 2.75L1.95 18.7v-5.5z"/><path d="M17.29 10.45 22.05 13.2v5.5l-4.76 2.75L12.53 18.7v-5.5z"/></svg>';
 
-const prose = (html: string, name = 'prose'): string =>
-	html && `<div class="${name}">${tiePunctuation(withoutButtons(html))}</div>`;
+/** Returns the attributes that mark a lesson's own words. */
+const ownText = ({ language }: Lesson): string => `lang="${language}" dir="${directionOf(language)}"`;
+
+const prose = (html: string, lesson: Lesson, name = 'prose'): string =>
+	html && `<div class="${name}" ${ownText(lesson)}>${tiePunctuation(withoutButtons(html))}</div>`;
 
 /** Replaces the buttons in a lesson's HTML with spans. The HTML is already safe to insert. */
 function withoutButtons(html: string): string {

@@ -7,6 +7,7 @@ import { writeEmbedFiles } from './embed-files.ts';
 import { firstScreen } from './first-screen.ts';
 import { lessonPage } from './lesson-page.ts';
 import type { Pictures } from './previews/picture.ts';
+import { siteLanguages } from './site-languages.ts';
 
 /**
  * Writes each lesson's page and embed preview next to a site's index.html. Call `loadLanguages` first.
@@ -22,13 +23,14 @@ export function writeLessonPages(
 	pictures?: Pictures
 ): void {
 	const index = readFileSync(join(site, 'index.html'), 'utf8');
+	const languages = siteLanguages(lessons);
 	for (const id of new Set(lessons.map((lesson) => lesson.id))) {
 		const own = lessons.filter((lesson) => lesson.id === id);
 		writeFileSync(
 			join(site, `${id}.html`),
 			(own[0]!.incident ?? own[0]!.project)
-				? lessonPage(index, styles, own.map(inBrief), course)
-				: lessonPage(index, styles, own, course, firstScreen(own[0]!))
+				? lessonPage(index, styles, own.map(inBrief), course, undefined, languages)
+				: lessonPage(index, styles, own, course, firstScreen(own[0]!), languages)
 		);
 	}
 	writeEmbedFiles(site, lessons, address, pictures);

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Course } from '../core/lesson/course/course.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { byLanguage, LANGUAGE_INFO } from '../core/locale/languages.ts';
-import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';
+import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILE } from './find-lessons.ts';
 import type { ReadLesson } from './lesson-files.ts';
 import { shownPath } from './shown-path.ts';
 
@@ -49,6 +49,6 @@ function missingLesson(folder: string, id: string): LessonError {
 	return new LessonError(
 		shownPath(file),
 		line,
-		`the course lists the lesson \`${id}\`, but its folder has no ${LESSON_FILES.join(' or ')}.`
+		`the course lists the lesson \`${id}\`, but its folder lacks ${LESSON_FILE}.`
 	);
 }

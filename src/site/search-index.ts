@@ -4,7 +4,7 @@ import { linesOf, plainText } from '../app/catalog/search-text.ts';
 import type { Glossary } from '../core/lesson/course/glossary.ts';
 import { termIn } from '../core/lesson/course/glossary.ts';
 import type { Lesson, Step } from '../core/lesson/lesson-types.ts';
-import type { Language } from '../core/locale/languages.ts';
+import type { LanguageTag } from '../core/locale/languages.ts';
 
 /** Maximum number of steps that a glossary term links to. */
 const MAX_STEPS = 5;
@@ -17,7 +17,7 @@ const MAX_STEPS = 5;
 export function searchIndex(
 	lessons: readonly Lesson[],
 	glossary: Glossary,
-	language: Language,
+	language: LanguageTag,
 	essays: readonly Lesson[] = []
 ): SearchIndex {
 	const links = new Map<string, string[]>();

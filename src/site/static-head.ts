@@ -1,5 +1,5 @@
 import { escapeText } from '../core/formats/html.ts';
-import type { Language } from '../core/locale/languages.ts';
+import type { LanguageTag } from '../core/locale/languages.ts';
 
 const POLICY = /<meta\s+http-equiv="Content-Security-Policy"[^>]*>/g;
 const SHARED =
@@ -8,9 +8,9 @@ const SHARED =
 interface StaticPage {
 	title: string;
 	summary: string;
-	language: Language;
+	language: LanguageTag;
 	/** The page's file name in every language, including the current one. */
-	pages: readonly { language: Language; page: string }[];
+	pages: readonly { language: LanguageTag; page: string }[];
 	script: string;
 }
 

@@ -18,7 +18,7 @@ it("a class link preserves all settings, whatever the class's name is", () => {
 		expect(link).toMatch(/^[\w%+.=&*-]+$/);
 		expect(readPlan(link)).toEqual(plan);
 	}
-	expect(readPlan('name=A&size=900&lang=fr&lessons=a..a&new=1')).toEqual({ name: 'A', lessons: ['a'], size: 100 });
+	expect(readPlan('name=A&size=900&lang=french&lessons=a..a&new=1')).toEqual({ name: 'A', lessons: ['a'], size: 100 });
 	for (const broken of ['', 'learners', 'name=', 'lessons=a']) expect(readPlan(broken)).toBeUndefined();
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { NoteTranslator } from '../../src/languages/note-translator.ts';
-import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
 import { notes as chinese } from '../../src/languages/zh-CN/notes.ts';
 import { notesInCore, VALUE } from './notes-in-core.ts';
 
@@ -8,16 +8,19 @@ const all = notesInCore();
 /** Matches English left in a translated note. It means that a placeholder captured a phrase that needs its own translation. */
 const ENGLISH = / (the|of|with|without|and|to|at|for) /;
 
-it.each(LANGUAGES.filter((one) => one !== SOURCE_LANGUAGE))('every note has a row in %s/notes.ts', async (language) => {
-	const { notes } = (await import(`../../src/languages/${language}/notes.ts`)) as { notes: NoteTranslator };
-	const missing = [...all].filter(([english]) => {
-		const text = notes(english);
-		return !text || ENGLISH.test(text) || text.split(VALUE).length !== english.split(VALUE).length;
-	});
-	expect(missing).toEqual([]);
-	console.log(`${all.size} notes`);
-	expect(all.size).toBeGreaterThan(150);
-});
+it.each(COMPLETE_LANGUAGES.filter((one) => one !== SOURCE_LANGUAGE))(
+	'every note has a row in %s/notes.ts',
+	async (language) => {
+		const { notes } = (await import(`../../src/languages/${language}/notes.ts`)) as { notes: NoteTranslator };
+		const missing = [...all].filter(([english]) => {
+			const text = notes(english);
+			return !text || ENGLISH.test(text) || text.split(VALUE).length !== english.split(VALUE).length;
+		});
+		expect(missing).toEqual([]);
+		console.log(`${all.size} notes`);
+		expect(all.size).toBeGreaterThan(150);
+	}
+);
 
 it('translates lists, copies what the learner wrote, and leaves unknown notes alone', () => {
 	expect(chinese("Swarmlab doesn't simulate nginx's directives a, $& and 3 more, so they have no effect here.")).toBe(

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
 
 const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
 	.map((path) => path.replaceAll('\\', '/'))
@@ -10,10 +10,12 @@ const where = (pattern: RegExp): string[] => sources.filter(({ text }) => patter
 
 it(`none of the ${sources.length} files outside src/languages and core/locale names a translation`, () => {
 	expect(sources.length).toBeGreaterThan(1000);
-	expect(where(new RegExp(`\\b(${LANGUAGES.filter((tag) => tag !== SOURCE_LANGUAGE).join('|')})\\b`))).toEqual([]);
+	expect(where(new RegExp(`\\b(${COMPLETE_LANGUAGES.filter((tag) => tag !== SOURCE_LANGUAGE).join('|')})\\b`))).toEqual(
+		[]
+	);
 });
 
 it('no production code compares the language with a specific one', () => {
-	const asking = where(new RegExp(`[lL]ang(uage)? [!=]== '(${LANGUAGES.join('|')})'`));
+	const asking = where(new RegExp(`[lL]ang(uage)? [!=]== '(${COMPLETE_LANGUAGES.join('|')})'`));
 	expect(asking.filter((path) => !path.startsWith('harness/'))).toEqual([]);
 });

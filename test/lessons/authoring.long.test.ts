@@ -7,7 +7,7 @@ import { RECORDING_VERSION, type Recording } from '../../src/core/world/recordin
 import { World } from '../../src/common/eager-world.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
 import { textsIn } from '../../src/languages/all.ts';
-import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 
 /** A recorded session in a sandbox with one manager and one worker. */
 const PLAYED: Recording = {
@@ -42,7 +42,7 @@ test('a sandbox session becomes a lesson, with its commands in steps and goals t
 });
 
 test('the draft has the same solutions in both languages', () => {
-	const [en, zh] = LANGUAGES.map(parsed);
+	const [en, zh] = COMPLETE_LANGUAGES.map(parsed);
 	expect(zh!.steps.map((step) => step.solutions)).toEqual(en!.steps.map((step) => step.solutions));
 	expect(lessonOf('zh-CN')).toContain('让 `web` 运行 2 个任务');
 });

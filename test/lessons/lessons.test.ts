@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { CHECK_IDS, sumOf } from '../../src/cli/lessons/checks.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
-import { LANGUAGES } from '../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES } from '../../src/core/locale/languages.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { isIncident } from './guided.ts';
 import { GUIDED_IDS, isQuickLesson, playLessons } from './play-lessons.ts';
@@ -10,7 +10,9 @@ import { GUIDED_IDS, isQuickLesson, playLessons } from './play-lessons.ts';
 test('every lesson exists in both languages and is listed in the course', () => {
 	expect(GUIDED_IDS.length).toBeGreaterThan(0);
 	for (const id of GUIDED_IDS)
-		expect(COURSE.files.filter((file) => file.id === id).map(({ language }) => language)).toEqual(LANGUAGES);
+		expect(COURSE.files.filter((file) => file.id === id).map(({ language }) => language)).toEqual(
+			expect.arrayContaining(COMPLETE_LANGUAGES)
+		);
 	const listed = COURSE.course.chapters.flatMap(({ lessons }) => lessons).filter((id) => !isIncident({ id }));
 	expect(listed.sort()).toEqual(GUIDED_IDS.toSorted());
 });

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { PostReport } from '../../src/cli/post/report.ts';
 import { examplePostPage } from '../../src/common/example-post.ts';
-import { LANGUAGES } from '../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES } from '../../src/core/locale/languages.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 
-it.each(LANGUAGES)(
+it.each(COMPLETE_LANGUAGES)(
 	'the built example post passes `post check` and behaves as its text describes: %s',
 	async (language) => {
 		const { code, stdout } = await swarmlab('post', 'check', `dist/${examplePostPage(language)}`, '--json');

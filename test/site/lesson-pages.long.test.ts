@@ -6,7 +6,7 @@ import { brotliDecompressSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { compressedCopies } from '../../src/build/compressed-copies.ts';
-import { byLanguage, preferredLanguage } from '../../src/core/locale/languages.ts';
+import { byLanguage, LANGUAGES, preferredLanguage } from '../../src/core/locale/languages.ts';
 import { lessonPage } from '../../src/site/lesson-page.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';
 import { courseLesson } from '../lessons/course.ts';
@@ -57,7 +57,12 @@ it("escapes a lesson's text, and leaves the rest of the page unchanged", () => {
 });
 
 /** Runs the inline script of index.html, and returns the attributes that it sets on <html> before the first paint. */
-function decided(hash: string, languages: readonly string[], stored: Record<string, unknown> = {}): object {
+function decided(
+	hash: string,
+	languages: readonly string[],
+	stored: Record<string, unknown> = {},
+	offered = LANGUAGES as readonly string[]
+): object {
 	const script = /<script>[^]*?(\(function[^]*?\}\)\(\);)/.exec(index)![1]!;
 	const attributes: Record<string, string> = { 'data-lesson': 'first-swarm', 'data-step': 'init' };
 	const root = {
@@ -73,19 +78,29 @@ function decided(hash: string, languages: readonly string[], stored: Record<stri
 	};
 	runInNewContext(script, {
 		startTexts: byLanguage(() => ({})),
-		document: { documentElement: root },
+		document: {
+			documentElement: root,
+			getElementById: () => ({ textContent: JSON.stringify({ languages: offered }) })
+		},
 		localStorage: { getItem },
 		navigator: { languages },
 		location: { hash }
 	});
-	const { lang, 'data-theme': theme, 'data-opens': opens } = attributes;
-	return { lang, theme, opens };
+	const { lang, 'data-theme': theme, 'data-opens': opens, 'data-language': reads } = attributes;
+	return { lang, theme, opens, reads };
 }
 
 it('chooses the same language before the first paint as the app does later', () => {
 	for (const languages of [['en-GB'], ['zh'], ['zh-TW', 'en'], ['de', 'zh-CN', 'en'], ['EN', 'zh'], ['enm', 'zh-Hans']])
 		expect(decided('', languages), languages.join()).toMatchObject({ lang: preferredLanguage(languages) });
 	expect(decided('', ['en'], { language: 'zh-CN', theme: 'dark' })).toMatchObject({ lang: 'zh-CN', theme: 'dark' });
+});
+
+it("shows a lesson in the browser's language before the first paint, among the page's English words", () => {
+	const offered = ['en', 'zh-CN', 'pt-BR'];
+	expect(decided('', ['pt-PT', 'zh'], {}, offered)).toMatchObject({ lang: 'en', reads: 'pt-BR' });
+	expect(decided('', ['zh'], { language: 'pt-BR' }, offered)).toMatchObject({ lang: 'en', reads: 'pt-BR' });
+	expect(decided('', ['zh'], { language: 'fi' }, offered)).toMatchObject({ lang: 'zh-CN', reads: 'zh-CN' });
 });
 
 it('only shows the prerendered first step if the app will open that step', () => {

@@ -8,7 +8,7 @@ import { withPremise } from '../../src/classroom/votes.ts';
 import { filmRange } from '../../src/core/lesson/film/film-range.ts';
 import type { Footage } from '../../src/core/lesson/film/footage.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 import { loadLanguages } from '../../src/languages/all.ts';
 import type { LessonFile } from '../../src/site/find-lessons.ts';
 import { parsePlans } from '../../src/site/ready-plans/parse-plans.ts';
@@ -28,7 +28,7 @@ const plansOf = (language: Language, files = COURSE.files, essays = COURSE.essay
 		addFile: (name) => name
 	});
 
-test.each(LANGUAGES)(
+test.each(COMPLETE_LANGUAGES)(
 	'the teaching plans fill their allotted time, and say how to teach each lesson (%s)',
 	(language) => {
 		const plans = plansOf(language);
@@ -64,29 +64,32 @@ function clickedThrough(plan: ReadyPlan, language: Language) {
 const pollsIn = (parts: readonly { slides: Slide[] }[]): SlideOf<'poll'>[] =>
 	parts.flatMap(({ slides }) => slides.filter((slide) => slide.kind === 'poll'));
 
-test.each(LANGUAGES)('each poll has a case, and leaves its lesson enough time (%s)', (language) => {
+test.each(COMPLETE_LANGUAGES)('each poll has a case, and leaves its lesson enough time (%s)', (language) => {
 	const parts = plansOf(language).flatMap((plan) => clickedThrough(plan, language));
 	expect(pollsIn(parts).flatMap((poll) => (hasCase(poll) ? [] : `${poll.lesson.id}/${poll.id}`))).toEqual([]);
 	for (const { part, lesson, slides } of parts)
 		expect.soft(workingMinutes(part.minutes!, slides), part.id).toBeGreaterThanOrEqual(lesson?.minutes ?? 1);
 });
 
-test.each(LANGUAGES)('the first plan has time to join, eight polls with premises, and free play (%s)', (language) => {
-	const plan = plansOf(language)[0]!;
-	const slots = plan.days.flat();
-	expect([plan.id, ...slots.flatMap(({ lesson }) => lesson ?? [])].join(' ')).toBe(
-		'how-it-works first-swarm swarm-replicas swarm-mesh swarm-managers'
-	);
-	expect([slots[0]!.id, slots.find(({ sandbox }) => sandbox)?.minutes]).toEqual(['_join', 10]);
-	const polls = pollsIn(clickedThrough(plan, language));
-	expect(polls.length).toBeGreaterThanOrEqual(8);
-	for (const { id, step, question } of polls) expect(withPremise(step, question), id).toMatch(/[.。].+[?？]$/);
-});
+test.each(COMPLETE_LANGUAGES)(
+	'the first plan has time to join, eight polls with premises, and free play (%s)',
+	(language) => {
+		const plan = plansOf(language)[0]!;
+		const slots = plan.days.flat();
+		expect([plan.id, ...slots.flatMap(({ lesson }) => lesson ?? [])].join(' ')).toBe(
+			'how-it-works first-swarm swarm-replicas swarm-mesh swarm-managers'
+		);
+		expect([slots[0]!.id, slots.find(({ sandbox }) => sandbox)?.minutes]).toEqual(['_join', 10]);
+		const polls = pollsIn(clickedThrough(plan, language));
+		expect(polls.length).toBeGreaterThanOrEqual(8);
+		for (const { id, step, question } of polls) expect(withPremise(step, question), id).toMatch(/[.。].+[?？]$/);
+	}
+);
 
 test("each poll's case can be cut from its step's film", { tags: 'full' }, async () => {
 	await loadLanguages();
 	const footages = new Map<string, Footage>();
-	const polls = LANGUAGES.flatMap((language) =>
+	const polls = COMPLETE_LANGUAGES.flatMap((language) =>
 		pollsIn(plansOf(language).flatMap((plan) => clickedThrough(plan, language)))
 	);
 	for (const poll of polls) {

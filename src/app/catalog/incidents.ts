@@ -1,12 +1,17 @@
 import { variantOf } from '../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { IncidentTexts } from '../../languages/en/incident.ts';
-import { byLanguage, type Language } from '../../core/locale/languages.ts';
+import { byLanguage, folderOf, type Language } from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 
 export const INCIDENT_TEXTS = byLanguage(
 	(language) =>
-		new Lazy(() => import(`../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentTexts }>)
+		new Lazy(
+			() =>
+				import(`../../languages/${folderOf(language, 'incident.ts')}/incident.ts`) as Promise<{
+					incident: IncidentTexts;
+				}>
+		)
 );
 
 /** Returns a random seed of at most four digits, so that it's easy to share. */

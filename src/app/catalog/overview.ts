@@ -1,6 +1,6 @@
 import type { Chapter } from '../../core/lesson/course/course.ts';
 import { mainSteps } from '../../core/lesson/lesson-types.ts';
-import { inLanguage, type Language } from '../../core/locale/languages.ts';
+import { inLanguage, type LanguageTag } from '../../core/locale/languages.ts';
 import type { Progress } from '../../classroom/progress/progress.ts';
 import { preparationFor, type Preparation } from './course-route.ts';
 import type { CourseEntry, LessonHead } from './site-index.ts';
@@ -13,6 +13,8 @@ export interface CellView {
 
 export interface LessonRow {
 	id: string;
+	/** The language of the title and the summary. */
+	language: LanguageTag;
 	title: string;
 	summary: string;
 	minutes: number;
@@ -49,7 +51,7 @@ export interface ChapterView {
  */
 export function overview(
 	course: readonly CourseEntry[],
-	language: Language,
+	language: LanguageTag,
 	progress: (lesson: string) => Progress | undefined,
 	last: string | undefined
 ): ChapterView[] {
@@ -63,11 +65,15 @@ export function overview(
 			const source = lesson.chapter?.source;
 			chapter = {
 				id,
-				title: lesson.chapter?.title[language] ?? head.title,
-				summary: lesson.chapter?.summary?.[language] ?? '',
+				title: lesson.chapter ? inLanguage(lesson.chapter.title, language) : head.title,
+				summary: lesson.chapter?.summary ? inLanguage(lesson.chapter.summary, language) : '',
 				era: lesson.era,
 				stage: lesson.chapter?.stage,
-				source: source && { ...source, title: source.title[language], name: (source.name ?? source.title)[language] },
+				source: source && {
+					...source,
+					title: inLanguage(source.title, language),
+					name: inLanguage(source.name ?? source.title, language)
+				},
 				rows: []
 			};
 			chapters.push(chapter);
@@ -76,6 +82,7 @@ export function overview(
 		const preparation = preparationFor(lesson, course, progress);
 		chapter.rows.push({
 			...rowOf(lesson.id, head, progress(lesson.id), last === lesson.id),
+			language: Object.keys(lesson.languages).find((tag) => lesson.languages[tag] === head)!,
 			...(difficulty && { difficulty }),
 			...(isElective && { isElective }),
 			...(preparation && { preparation: inWords(preparation, language) })
@@ -84,7 +91,10 @@ export function overview(
 	return chapters;
 }
 
-function inWords({ after, missing, sideTrip }: Preparation, language: Language): NonNullable<LessonRow['preparation']> {
+function inWords(
+	{ after, missing, sideTrip }: Preparation,
+	language: LanguageTag
+): NonNullable<LessonRow['preparation']> {
 	const head = missing && inLanguage(missing.languages, language);
 	const step = head?.steps.find(({ id }) => id === sideTrip);
 	return {
@@ -98,7 +108,7 @@ function inWords({ after, missing, sideTrip }: Preparation, language: Language):
 export const isReadyFor = ({ preparation, state }: LessonRow): boolean =>
 	preparation !== undefined && preparation.missing === undefined && state !== 'done';
 
-function rowOf(id: string, head: LessonHead, saved: Progress | undefined, last: boolean): LessonRow {
+function rowOf(id: string, head: LessonHead, saved: Progress | undefined, last: boolean): Omit<LessonRow, 'language'> {
 	const steps = mainSteps(head.steps);
 	const done = steps.filter((step) => saved?.done.includes(step.id)).length;
 	const state =

@@ -1,6 +1,12 @@
 import type { Chapter } from '../../core/lesson/course/course.ts';
 import type { Lesson, Term } from '../../core/lesson/lesson-types.ts';
-import { inLanguage, type Language } from '../../core/locale/languages.ts';
+import {
+	inLanguage,
+	LANGUAGES,
+	type Language,
+	type LanguageTag,
+	type Translated
+} from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import { withRetry } from '../ui/loading/retry.ts';
 import type { CheatSheet } from './cheat-sheet.ts';
@@ -12,17 +18,19 @@ import type { SearchIndex } from './search-index.ts';
  * request a lesson immediately (see site/lesson-files.ts).
  */
 export interface SiteIndex {
+	/** The languages that readers can choose: those of the page, and any others that a lesson has. */
+	languages: LanguageTag[];
 	/** Titles of the chapters. */
-	chapters: Record<Language, string>[];
+	chapters: Translated<string>[];
 	/** All lessons, in course order. */
 	lessons: {
 		id: string;
-		title: Record<Language, string>;
+		title: Translated<string>;
 		/** Index into `chapters`, if the lesson belongs to a chapter. */
 		chapter?: number;
 		/** True if the lesson belongs to an optional stage of the course. */
 		optional?: boolean;
-		files: Partial<UrlByLanguage>;
+		files: Record<LanguageTag, string>;
 	}[];
 	/** URL of the course listing (`CourseEntry[]`). */
 	course: string;
@@ -34,19 +42,19 @@ export interface SiteIndex {
 	search: UrlByLanguage;
 	/** URLs of the `CheatSheet`. */
 	cheatSheet: UrlByLanguage;
-	essays?: Record<Language, { page: string; title: string; minutes: number }[]>;
+	essays?: Translated<{ page: string; title: string; minutes: number }[]>;
 }
 
 /** A URL for each language. */
-type UrlByLanguage = Record<Language, string>;
+type UrlByLanguage = Translated<string>;
 
 interface LessonEntry {
 	id: string;
-	title: Record<Language, string>;
+	title: Translated<string>;
 	/** The title of the lesson's chapter. */
-	chapter: Record<Language, string> | undefined;
+	chapter: Translated<string> | undefined;
 	optional?: boolean;
-	load(language: Language): Promise<Lesson>;
+	load(language: LanguageTag): Promise<Lesson>;
 }
 
 export interface LessonHead {
@@ -87,11 +95,13 @@ export interface CourseEntry {
 	expected?: Record<string, number>;
 	/** URL of the lesson's other editions (published versions), if there are any. */
 	editions?: string;
-	languages: Partial<Record<Language, LessonHead>>;
+	languages: Record<LanguageTag, LessonHead>;
 }
 
 const text = typeof document === 'undefined' ? undefined : document.getElementById('site-index')?.textContent;
 const index = text ? (JSON.parse(text) as SiteIndex) : undefined;
+
+export const SITE_LANGUAGES: readonly LanguageTag[] = index?.languages ?? LANGUAGES;
 
 export const ESSAYS = index?.essays;
 
@@ -106,7 +116,7 @@ export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ cha
 export const COURSE_TITLES = new Lazy(async () => ({ course: await loadData<CourseEntry[]>(index!.course) }));
 
 /** Returns a lesson's title, summary and steps. Falls back to another language if the translation is missing. */
-export const headOf = ({ languages }: Pick<CourseEntry, 'languages'>, language?: Language): LessonHead =>
+export const headOf = ({ languages }: Pick<CourseEntry, 'languages'>, language?: LanguageTag): LessonHead =>
 	inLanguage(languages, language);
 
 /** Returns a lesson as a class takes it, with its side trips as ordinary steps. */
@@ -118,12 +128,13 @@ export function withSideTrips(entry: CourseEntry): CourseEntry {
 	return { ...entry, languages: Object.fromEntries(heads) as CourseEntry['languages'] };
 }
 
-export const loadGlossary = (language: Language): Promise<Term[]> => loadData(index!.glossary[language]);
+export const loadGlossary = (language: LanguageTag): Promise<Term[]> => loadData(inLanguage(index!.glossary, language));
 
 export const loadReadyPlans = (): Promise<Record<Language, ReadyPlan[]>> | undefined =>
 	index!.plans ? loadData(index!.plans) : undefined;
 
-export const loadSearchIndex = (language: Language): Promise<SearchIndex> => loadData(index!.search[language]);
+export const loadSearchIndex = (language: LanguageTag): Promise<SearchIndex> =>
+	loadData(inLanguage(index!.search, language));
 
 export const loadCheatSheet = (language: Language): Promise<CheatSheet> => loadData(index!.cheatSheet[language]);
 

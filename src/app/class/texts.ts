@@ -1,10 +1,13 @@
 import { createContext } from 'svelte';
 import type { ClassTexts } from '../../languages/en/class.ts';
-import { byLanguage, type Language } from '../../core/locale/languages.ts';
+import { byLanguage, folderOf, type Language } from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 
 const CLASS_TEXTS = byLanguage(
-	(language) => new Lazy(() => import(`../../languages/${language}/class.ts`) as Promise<{ classTexts: ClassTexts }>)
+	(language) =>
+		new Lazy(
+			() => import(`../../languages/${folderOf(language, 'class.ts')}/class.ts`) as Promise<{ classTexts: ClassTexts }>
+		)
 );
 
 /**

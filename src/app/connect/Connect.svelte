@@ -3,7 +3,7 @@
 	lesson.
 -->
 <script lang="ts">
-	import { LANGUAGES, LANGUAGE_INFO } from '../../core/locale/languages.ts';
+	import { languageOptions } from '../settings/language-options.ts';
 	import { viewsFor } from '../cluster/views/lazy.ts';
 	import { stayAboveKeyboard } from '../ui/dom/above-keyboard.ts';
 	import Icon from '../ui/icons/Icon.svelte';
@@ -55,7 +55,7 @@
 		if (session) app.link.send({ type: 'input', machine: session.terminals.shown, text: '' });
 	});
 
-	const languages = LANGUAGES.map((value) => ({ value, text: LANGUAGE_INFO[value].short, lang: value }));
+	const languages = languageOptions();
 </script>
 
 {#snippet lesson()}
@@ -85,7 +85,7 @@
 		<Segmented
 			label={settings.t.top.language}
 			options={languages}
-			value={settings.language}
+			value={settings.lessonLanguage}
 			onchange={(language) => void app.setLanguage(language)}
 		/>
 		<button

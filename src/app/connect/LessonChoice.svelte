@@ -26,7 +26,7 @@
 			{ title: string; lessons: { id: string; title: string; missing: readonly string[] }[] }
 		>();
 		for (const { id, chapter, languages } of app.course.entries) {
-			const head = headOf({ languages }, app.settings.language);
+			const head = headOf({ languages }, app.settings.lessonLanguage);
 			if (!head) continue;
 			const key = chapter?.id ?? '';
 			const group = found.get(key) ?? { title: chapter?.title[app.settings.language] ?? t.lesson, lessons: [] };

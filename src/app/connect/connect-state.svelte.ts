@@ -149,7 +149,7 @@ export class ConnectState extends AppState {
 
 	private async showLesson(session: Session, id: string): Promise<void> {
 		if (this.lessonNav.lesson?.id !== id) session.notes.clear();
-		const lesson = id === '' ? undefined : await this.course.load(id, this.settings.language);
+		const lesson = id === '' ? undefined : await this.course.load(id, this.settings.lessonLanguage);
 		if (lesson) {
 			await LESSON_EXTRAS.request();
 			// Also load the lesson in the source language, because the server's goal results refer to that version.

@@ -2,7 +2,6 @@
  * The first script to run in an embed's frame (inserted by site/embed-files.ts). Shims storage and workers, so that the
  * app also works in a sandboxed frame with an opaque origin.
  */
-import { preferredLanguage } from '../../core/locale/languages.ts';
 import { remoteLessonHash, isRemoteLesson } from '../routing/remote-lesson.ts';
 import { frameUrl } from './frame-url.ts';
 import { prepareStill } from './figure/first-paint.ts';
@@ -61,7 +60,7 @@ function createPersistentStorage(): Storage {
 /** Adds the host page's language and theme to the stored texts, where the app reads its settings. */
 function withHostSettings(texts: Map<string, string>): Map<string, string> {
 	const [lang, theme] = [searchParams.get('lang'), searchParams.get('theme')];
-	if (lang) texts.set('swarmlab.language', JSON.stringify(preferredLanguage([lang, ...navigator.languages])));
+	if (lang) texts.set('swarmlab.language', JSON.stringify(lang));
 	if (theme) texts.set('swarmlab.theme', JSON.stringify(theme));
 	return texts;
 }

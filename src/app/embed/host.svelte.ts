@@ -2,7 +2,7 @@ import { checksOf } from '../../core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { isSignificant } from '../simulation/session/event-log.ts';
 import { triesOf } from '../simulation/session/tries.ts';
-import { preferredLanguage } from '../../core/locale/languages.ts';
+import { offeredLanguage } from '../settings/settings.svelte.ts';
 import { LINK_BUILDER } from '../work/links/lazy.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
@@ -159,7 +159,7 @@ function handleCall(app: EmbedState, call: Call): unknown {
 		case 'setTheme':
 			return app.settings.setTheme(call.theme === 'auto' ? 'system' : call.theme);
 		case 'setLang':
-			return app.setLanguage(preferredLanguage([call.lang, ...navigator.languages]));
+			return app.setLanguage(offeredLanguage(call.lang));
 		case 'share':
 			return inSession().then(() => share(app));
 		case 'undo':

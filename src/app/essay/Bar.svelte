@@ -5,7 +5,8 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { EssayTexts } from '../../languages/en/essay.ts';
-	import { LANGUAGE_INFO } from '../../core/locale/languages.ts';
+	import { pageLanguageOf } from '../../core/locale/languages.ts';
+	import { nameOf } from '../../core/locale/language-tags.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import Logo from '../ui/icons/Logo.svelte';
 	import type { RenderedEssay } from './rendered-essay.ts';
@@ -13,7 +14,7 @@
 	let { essay, words, children }: { essay: RenderedEssay; words: EssayTexts; children: Snippet } = $props();
 </script>
 
-<header>
+<header lang={pageLanguageOf(essay.language)}>
 	<a class="button skip" href="#essay">{words.skip}</a>
 	<a class="home" href="./"><Logo /><span class="outline-word">swarmlab</span></a>
 	{@render children()}
@@ -22,7 +23,7 @@
 		<Icon name="moon" />
 	</button>
 	{#each essay.translations as { language, page } (language)}
-		<a class="button ghost" href={page} lang={language} hreflang={language}>{LANGUAGE_INFO[language].name}</a>
+		<a class="button ghost" href={page} lang={language} hreflang={language}>{nameOf(language)}</a>
 	{/each}
 </header>
 

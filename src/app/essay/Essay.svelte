@@ -3,6 +3,8 @@
 	hydrates its figures.
 -->
 <script lang="ts">
+	import { pageLanguageOf } from '../../core/locale/languages.ts';
+	import { directionOf } from '../../core/locale/language-tags.ts';
 	import type { EssayTexts } from '../../languages/en/essay.ts';
 	import Bar from './Bar.svelte';
 	import DeckBar from './DeckBar.svelte';
@@ -14,11 +16,11 @@
 
 <!-- eslint-disable svelte/no-at-html-tags -- made from Markdown that allows no HTML -->
 <Bar {essay} {words}><TableOfContents parts={essay.parts} label={words.contents} /></Bar>
-<main id="essay" tabindex="-1">
+<main id="essay" dir={directionOf(essay.language)} tabindex="-1">
 	<header>
 		<h1>{essay.title}</h1>
 		<p class="summary">{essay.summary}</p>
-		<p class="size">{words.size(essay.minutes, essay.figures)}</p>
+		<p class="size" lang={pageLanguageOf(essay.language)}>{words.size(essay.minutes, essay.figures)}</p>
 		<noscript><p class="note">{words.withoutScripts}</p></noscript>
 	</header>
 	{@html essay.intro}
@@ -35,7 +37,7 @@
 		{words.missing} <button type="button" class="button small">{words.reload}</button>
 	</p>
 </main>
-<footer>
+<footer lang={pageLanguageOf(essay.language)}>
 	<p>{words.about}</p>
 	<a class="button primary" href="./">{words.course}</a>
 	<a class="button" href="./#/sandbox">{words.sandbox}</a>

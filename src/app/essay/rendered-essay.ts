@@ -1,9 +1,9 @@
 import type { Term } from '../../core/lesson/lesson-types.ts';
-import type { Language } from '../../core/locale/languages.ts';
+import type { LanguageTag } from '../../core/locale/languages.ts';
 
 /** An essay in one language, with its prose and figures as HTML (site/essay). */
 export interface RenderedEssay {
-	language: Language;
+	language: LanguageTag;
 	title: string;
 	summary: string;
 	minutes: number;
@@ -11,5 +11,5 @@ export interface RenderedEssay {
 	intro: string;
 	parts: { id: string; title: string; html: string }[];
 	terms: readonly Term[];
-	translations: { language: Language; page: string }[];
+	translations: { language: LanguageTag; page: string }[];
 }

@@ -1,4 +1,4 @@
-import { SOURCE_LANGUAGE, LANGUAGES, type Language } from '../../core/locale/languages.ts';
+import { LANGUAGES, SOURCE_LANGUAGE, type LanguageTag } from '../../core/locale/languages.ts';
 
 const START = '#/from/';
 
@@ -9,7 +9,8 @@ export function isRemoteLesson(lesson: string): boolean {
 
 /**
  * Parses a fragment such as `#/from/https://example.org/my-lesson/en.md`, optionally followed by `#` and a step ID. All
- * translations of a lesson yield the same lesson ID.
+ * files in a language of the page yield the same lesson ID. A file in another language keeps its own, because
+ * nothing else would tell the page that the file exists.
  */
 export function parseRemoteLessonHash(hash: string): { lesson: string; step: string } | undefined {
 	if (!hash.startsWith(START)) return undefined;
@@ -39,8 +40,12 @@ function rawFile(address: string): string {
 	);
 }
 
-/** Returns the URL of a lesson file's translation, or undefined if the file isn't named after its language. */
-export function translationUrl(address: string, language: Language): string | undefined {
+/** Returns true for a remote lesson that's one file, so that the page can't know which translations it has. */
+export const isSingleFile = (lesson: string): boolean =>
+	isRemoteLesson(lesson) && !translationUrl(lesson, SOURCE_LANGUAGE);
+
+/** Returns the URL of a lesson file's translation, or undefined if the file isn't named after a language of the page. */
+export function translationUrl(address: string, language: LanguageTag): string | undefined {
 	const name = new RegExp(`/(${LANGUAGES.join('|')})\\.md(?=$|\\?)`);
 	return name.test(address) ? address.replace(name, `/${language}.md`) : undefined;
 }

@@ -1,4 +1,4 @@
-import { isLanguage } from '../../core/locale/languages.ts';
+import { SITE_LANGUAGES } from '../catalog/site-index.ts';
 import { remoteLessonHash, isRemoteLesson, parseRemoteLessonHash } from './remote-lesson.ts';
 
 /** A location in the app. Routes are stored in the URL fragment, so that the site works on any static host. */
@@ -45,7 +45,7 @@ const prerenderedLesson = typeof document === 'undefined' ? undefined : document
  */
 export function parseRoute(hash: string): Route {
 	// A fragment such as `#zh` isn't a route. It selects the language of a prerendered page when JavaScript is off.
-	if (prerenderedLesson && (hash === '' || isLanguage(hash.slice(1))))
+	if (prerenderedLesson && (hash === '' || SITE_LANGUAGES.includes(hash.slice(1))))
 		return { page: 'lesson', lesson: prerenderedLesson, step: '' };
 	const remote = parseRemoteLessonHash(hash);
 	if (remote) return { page: 'lesson', ...remote };

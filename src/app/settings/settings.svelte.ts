@@ -1,9 +1,11 @@
 import { createContext } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
-import { isLanguage, preferredLanguage, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
+import { pageLanguageOf, SOURCE_LANGUAGE, type LanguageTag } from '../../core/locale/languages.ts';
+import { nearestTag } from '../../core/locale/nearest-tag.ts';
+import { SITE_LANGUAGES } from '../catalog/site-index.ts';
 import { classOf, currentLearner } from '../storage/progress/learner.ts';
 import type { ScreenAppearance } from '../xterm/screens.ts';
-import { saveValue, loadValue } from '../storage/storage.ts';
+import { isText, saveValue, loadValue } from '../storage/storage.ts';
 import { deckScale, isDeck, PRESENTED_TERMINAL, withDeck } from './deck.ts';
 import { defaultSizes, isSizes, layoutFor, type Layout, type Sizes } from './layout.ts';
 import { loadTexts, textsOf } from './texts.ts';
@@ -15,14 +17,19 @@ export const isTheme = (value: unknown): value is ThemeChoice =>
 const isBoolean = (value: unknown): value is boolean => typeof value === 'boolean';
 const isNumber = (value: unknown): value is number => Number.isFinite(value);
 
+/** Returns the site's language that's nearest to `wanted`, or else to the browser's preferences. */
+export const offeredLanguage = (wanted = ''): LanguageTag =>
+	nearestTag([wanted, ...navigator.languages], SITE_LANGUAGES) ?? SOURCE_LANGUAGE;
+
 /** Returns the saved language, falling back to the browser's preference. */
-export const initialLanguage = (): Language =>
-	loadValue('language', isLanguage) ?? preferredLanguage(navigator.languages);
+export const initialLanguage = (): LanguageTag => offeredLanguage(loadValue('language', isText));
 
 /** User preferences for the whole page, such as language, theme and pane sizes. */
 export class Settings {
-	/** The UI language. Stays English until the reader's preferred language has loaded. */
-	language = $state<Language>(SOURCE_LANGUAGE);
+	/** The language in which the reader wants lessons. Stays English until the page's words for it have loaded. */
+	lessonLanguage = $state<LanguageTag>(SOURCE_LANGUAGE);
+	/** The language of the page's own words. */
+	readonly language = $derived(pageLanguageOf(this.lessonLanguage));
 	theme = $state<ThemeChoice>(loadValue('theme', isTheme) ?? 'system');
 	private systemDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
 	private readonly coarsePointer = new MediaQuery('(pointer: coarse)');
@@ -79,13 +86,14 @@ export class Settings {
 	}
 
 	/** Loads a language's texts. Await this before calling `setLanguage`. */
-	loadLanguage(language: Language): Promise<void> {
-		return loadTexts(language);
+	loadLanguage(language: LanguageTag): Promise<void> {
+		return loadTexts(pageLanguageOf(language));
 	}
 
 	/** @param isChosen true if the reader chose the language, in which case it's saved for later visits */
-	setLanguage(language: Language, isChosen: boolean): void {
-		this.language = document.documentElement.lang = language;
+	setLanguage(language: LanguageTag, isChosen: boolean): void {
+		this.lessonLanguage = language;
+		document.documentElement.lang = this.language;
 		if (!isChosen) return;
 		saveValue('language', language);
 		this.onChange();

@@ -1,21 +1,26 @@
 import { CLUSTER_TEXTS } from '../../languages/narration/cluster-texts.ts';
 import type * as Cluster from '../../languages/en/cluster.ts';
 import * as source from '../../languages/en/page.ts';
-import { byLanguage, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
+import { byLanguage, folderOf, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 
 const TRANSLATIONS = import.meta.glob<typeof source>(['../../languages/*/page.ts', '!**/en/page.ts']);
 
 /** The UI texts of each language. English is bundled with the page, so that there's always a fallback. */
 const PAGE_TEXTS = byLanguage(
-	(language) => new Lazy(TRANSLATIONS[`../../languages/${language}/page.ts`] ?? (() => Promise.resolve(source)))
+	(language) =>
+		new Lazy(
+			TRANSLATIONS[`../../languages/${folderOf(language, 'page.ts')}/page.ts`] ?? (() => Promise.resolve(source))
+		)
 );
 
 /** The texts for diagrams and explanations in each language. They're loaded together with the diagrams. */
 export const LAZY_CLUSTER_TEXTS = byLanguage(
 	(language) =>
 		new Lazy(async () => {
-			const { cluster } = (await import(`../../languages/${language}/cluster.ts`)) as typeof Cluster;
+			const { cluster } = (await import(
+				`../../languages/${folderOf(language, 'cluster.ts')}/cluster.ts`
+			)) as typeof Cluster;
 			return (CLUSTER_TEXTS[language] = cluster);
 		})
 );

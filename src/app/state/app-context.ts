@@ -33,7 +33,7 @@ interface Classwork {
 
 /** The subset of `AppState` that is needed to open lessons and sandboxes. */
 export interface AppContext {
-	readonly settings: Pick<Settings, 't' | 'language'>;
+	readonly settings: Pick<Settings, 't' | 'language' | 'lessonLanguage'>;
 	readonly views: LazyViews;
 	readonly notices: Notices;
 	readonly workspace: Workspace;

@@ -2,7 +2,7 @@ import { createContext, tick } from 'svelte';
 import { isPuzzle } from '../../core/lesson/run/step-picture.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
-import type { Language } from '../../core/locale/languages.ts';
+import type { LanguageTag } from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import { Address } from '../routing/address.ts';
 import { stepToWatch, type Route } from '../routing/route.ts';
@@ -133,7 +133,7 @@ export class AppState implements AppContext {
 	async begin(mount: () => void): Promise<void> {
 		const { router, settings } = this;
 		const language = initialLanguage();
-		if (language !== settings.language) {
+		if (language !== settings.lessonLanguage) {
 			// Load the lesson in parallel with the texts, because it's needed next.
 			if (router.route.page === 'lesson') this.course.load(router.route.lesson, language).catch(() => {});
 			await this.initLanguage(language);
@@ -147,7 +147,7 @@ export class AppState implements AppContext {
 	}
 
 	/** Switches the UI and the open lesson to `language`, and saves the choice. */
-	async setLanguage(language: Language): Promise<void> {
+	async setLanguage(language: LanguageTag): Promise<void> {
 		if (!(await this.tryLoadLanguage(language))) return;
 		const { lessonNav } = this;
 		const open = lessonNav.lesson;
@@ -229,12 +229,12 @@ export class AppState implements AppContext {
 	}
 
 	/** Sets the initial language without saving it as a preference. */
-	protected async initLanguage(language: Language): Promise<void> {
-		this.settings.setLanguage((await this.tryLoadLanguage(language)) ? language : this.settings.language, false);
+	protected async initLanguage(language: LanguageTag): Promise<void> {
+		this.settings.setLanguage((await this.tryLoadLanguage(language)) ? language : this.settings.lessonLanguage, false);
 	}
 
 	/** Loads a language's texts. On failure, shows a notice and returns false. */
-	private async tryLoadLanguage(language: Language): Promise<boolean> {
+	private async tryLoadLanguage(language: LanguageTag): Promise<boolean> {
 		try {
 			await this.settings.loadLanguage(language);
 			return true;

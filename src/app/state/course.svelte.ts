@@ -1,6 +1,6 @@
 import { assignedSeed } from '../../core/grading/assignment.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import type { Language } from '../../core/locale/languages.ts';
+import { pageLanguageOf, type Language, type LanguageTag } from '../../core/locale/languages.ts';
 import { COURSE_TITLES, headOf, lessons, withSideTrips, type CourseEntry } from '../catalog/site-index.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import { assignmentOf } from '../../classroom/class-plan.ts';
@@ -54,13 +54,16 @@ export class Course {
 	 * @param wanted overrides the seed, which also selects the variant of an incident or project. Pass null to ignore the
 	 * assignment.
 	 */
-	async load(id: string, language: Language, wanted?: number | null): Promise<Lesson | undefined> {
-		const lesson = this.edited.get(`${id}/${language}`) ?? (await this.loadAsWritten(id, language));
-		if (!lesson) return undefined;
+	async load(id: string, language: LanguageTag, wanted?: number | null): Promise<Lesson | undefined> {
+		const found = this.edited.get(`${id}/${language}`) ?? (await this.loadAsWritten(id, language));
+		if (!found) return undefined;
+		// Without a translation, the author has been editing the lesson in another language.
+		const lesson = this.edited.get(`${id}/${found.language}`) ?? found;
 		const assigned = lesson.seedFixed && !this.canVary(id) ? lesson.seed : this.seedOf(id);
 		const seed = wanted === null ? undefined : (wanted ?? assigned);
-		if (lesson.incident ?? lesson.project) return (await INCIDENTS.request()).openVariant(lesson, language, seed);
-		return this.adapt(seed === undefined ? lesson : { ...lesson, seed }, language);
+		if (lesson.incident ?? lesson.project)
+			return (await INCIDENTS.request()).openVariant(lesson, pageLanguageOf(language), seed);
+		return this.adapt(seed === undefined ? lesson : { ...lesson, seed }, pageLanguageOf(language));
 	}
 
 	/** Returns true if the learner may choose the lesson's variant. Assigned lessons have a fixed variant. */
@@ -72,7 +75,7 @@ export class Course {
 		this.edited.set(`${lesson.id}/${lesson.language}`, lesson);
 	}
 
-	async loadAsWritten(id: string, language: Language): Promise<Lesson | undefined> {
+	async loadAsWritten(id: string, language: LanguageTag): Promise<Lesson | undefined> {
 		if (!isRemoteLesson(id)) return lessons.find((entry) => entry.id === id)?.load(language);
 		const { loadRemoteLesson: lessonFromElsewhere } = await REMOTE_LESSONS.request();
 		return lessonFromElsewhere(id, language, (problem) => this.onRefused(id, problem));

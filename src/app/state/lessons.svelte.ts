@@ -55,7 +55,7 @@ export class Lessons {
 		const known = lessonNav.lesson?.id === id && isOwn ? lessonNav.lesson : undefined;
 		// If the lesson has saved sessions, load the recording parser in parallel, in case one is resumed.
 		const recordings = !known && saving.worlds.of(id).length > 0 && RECORDINGS.request().catch(() => {});
-		const { language } = settings;
+		const language = settings.lessonLanguage;
 		const lesson = known ?? (await course.load(id, language, seed));
 		if (recordings) await recordings;
 		if (!lesson) return;
@@ -68,7 +68,7 @@ export class Lessons {
 		if (confirmation && !(await confirmation) && isCurrent()) return this.follow(id, '', isCurrent);
 		if (!isCurrent()) return;
 		// The reader may have chosen another language while the lesson was loading.
-		if (settings.language !== language) return this.follow(name, stepName, isCurrent);
+		if (settings.lessonLanguage !== language) return this.follow(name, stepName, isCurrent);
 		// Dismiss any informational notice about the previous lesson.
 		if (lessonNav.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
 		router.route = { page: 'lesson', lesson: id, step: stepName };
@@ -237,7 +237,7 @@ export class Lessons {
 		const world = worldOfLesson(lesson, index, saving.worlds);
 		const saved = world && hasVariants(lesson) && RECORDINGS.loaded?.loadSavedRecording(saving.worlds, world);
 		if (saved && course.canVary(lesson.id))
-			lesson = (await course.load(lesson.id, settings.language, seed ?? saved.seed)) ?? lesson;
+			lesson = (await course.load(lesson.id, settings.lessonLanguage, seed ?? saved.seed)) ?? lesson;
 		const session = this.open(lesson);
 		if (world && (await this.continue(lesson, world, isCurrent, index))) return;
 		if (lessonNav.lesson !== lesson) return;

@@ -33,7 +33,7 @@ export async function openFile(app: AppState, file: File): Promise<void> {
 	notices.note = undefined;
 	const { recording, branches } = opened;
 	const entry = course.lessons.find(({ id }) => id === recording.lesson);
-	const lesson = entry && (await course.load(entry.id, settings.language, recording.seed));
+	const lesson = entry && (await course.load(entry.id, settings.lessonLanguage, recording.seed));
 	// An imported recording can't count towards an assignment, because it doesn't identify its author.
 	const isAssigned = lesson !== undefined && course.seedOf(lesson.id) !== undefined;
 	if (isAssigned) {

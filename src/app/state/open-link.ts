@@ -33,7 +33,7 @@ export async function sessionFrom(link: string, app: AppState): Promise<(() => P
 		const shared = await unpackSession(await readLink(link), async (id, seed) => {
 			if (!isRemoteLesson(id) && !app.course.lessons.some((entry) => entry.id === id)) return undefined;
 			isReported = true;
-			lesson = await app.course.load(id, app.settings.language, seed ?? null);
+			lesson = await app.course.load(id, app.settings.lessonLanguage, seed ?? null);
 			isReported = lesson === undefined;
 			return lesson && lessonRecording(lesson);
 		});

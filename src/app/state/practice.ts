@@ -41,7 +41,7 @@ export async function openPractice(
 	}
 
 	const stored = worlds.of(id).find((world) => sinceOf(world.id) && isCurrent(sinceOf(world.id)));
-	const written = await course.loadAsWritten(id, settings.language);
+	const written = await course.loadAsWritten(id, settings.lessonLanguage);
 	if (!written) return;
 	const progress = saving.allProgress.of(id);
 	const expected = Object.fromEntries(expectedAnswers(written.steps));
@@ -58,7 +58,7 @@ export async function openPractice(
 	const seed = stored
 		? loadSavedRecording(worlds, stored.id)?.seed
 		: written.incident && seedOfOtherCause(written, randomSeed(), seen.reverse());
-	const lesson = await course.load(id, settings.language, seed ?? null);
+	const lesson = await course.load(id, settings.lessonLanguage, seed ?? null);
 	if (!lesson) return;
 	await Promise.allSettled([RECORDINGS, ...views.ofLesson(lesson, index)].map((module) => module.request()));
 	if (!isWanted()) return;

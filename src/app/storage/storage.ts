@@ -194,7 +194,7 @@ export class PageStorage {
 	}
 }
 
-const isText = (value: unknown): value is string => typeof value === 'string';
+export const isText = (value: unknown): value is string => typeof value === 'string';
 
 export const storage = new PageStorage(() => localStorage);
 

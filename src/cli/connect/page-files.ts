@@ -1,7 +1,7 @@
 import { usesFiles } from '../../core/lesson/files/start-files.ts';
 import type { Lesson, LessonCommand } from '../../core/lesson/lesson-types.ts';
 import { textsIn } from '../../languages/all.ts';
-import { SOURCE_LANGUAGE } from '../../core/locale/languages.ts';
+import { pageLanguageOf, SOURCE_LANGUAGE } from '../../core/locale/languages.ts';
 import { whyNotReal } from '../real/compare.ts';
 import type { RealSwarm } from '../real/connect.ts';
 import { needsSsh } from '../real/needs-ssh.ts';
@@ -80,7 +80,8 @@ function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
 	});
 	const guarded = <T extends LessonCommand>(command: T): T => {
 		const isLocal = swarm.machines.some(({ name, isShellLocal }) => name === command.node && isShellLocal);
-		const refusal = isLocal && needsSsh(lesson, command) && textsIn(lesson.language).connect.needsSsh(command.node);
+		const refusal =
+			isLocal && needsSsh(lesson, command) && textsIn(pageLanguageOf(lesson.language)).connect.needsSsh(command.node);
 		return { ...real(command), ...(refusal && { refusal }) };
 	};
 	const steps = lesson.steps.map((step) => ({
@@ -99,5 +100,9 @@ function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
 			)
 		}))
 	}));
-	return { ...lesson, intro: lesson.intro.replace(textsIn(lesson.language).authoring.simulated, ''), steps };
+	return {
+		...lesson,
+		intro: lesson.intro.replace(textsIn(pageLanguageOf(lesson.language)).authoring.simulated, ''),
+		steps
+	};
 }

@@ -1,4 +1,5 @@
 // Checks incident lessons, for `swarmlab lesson lint` and `test`.
+import { pageLanguageOf } from '../../core/locale/languages.ts';
 import { whyFixFailed } from '../../common/fix-failure.ts';
 import { reportHtml } from '../../common/test-report.ts';
 import { holds } from '../../core/lesson/expressions/evaluate.ts';
@@ -157,7 +158,13 @@ function remarksProblem({ remarks = [] }: Attempt, play: LessonPlay): string | u
 }
 
 const failureMessage = ({ steps, language }: Lesson, report: FixReport): string =>
-	htmlToText(reportHtml(report.report, whyFixFailed(report, steps[0]!, textsIn(language).incident), textsIn(language)));
+	htmlToText(
+		reportHtml(
+			report.report,
+			whyFixFailed(report, steps[0]!, textsIn(pageLanguageOf(language)).incident),
+			textsIn(pageLanguageOf(language))
+		)
+	);
 
 function whyNot(lesson: Lesson, report: FixReport, played: readonly ActionResult[]): string {
 	const { passed, test } = report;

@@ -5,7 +5,7 @@ import { parseCourse } from '../../core/lesson/course/course.ts';
 import { skeleton, type SkeletonStep } from '../../core/lesson/draft/skeleton.ts';
 import { writeTranslation } from '../../core/lesson/translation/write.ts';
 import { textsIn } from '../../languages/all.ts';
-import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, pageLanguageOf, SOURCE_LANGUAGE, type LanguageTag } from '../../core/locale/languages.ts';
 import { fileIn, readText } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 import { withLesson } from './course-edit.ts';
@@ -13,8 +13,8 @@ import { withLesson } from './course-edit.ts';
 const FOLDER = 'lessons';
 
 /** A new lesson has one working step, so its tests pass before the author changes anything. */
-function firstLesson(language: Language): { title: string; summary: string; steps: SkeletonStep[] } {
-	const { recorded, first } = textsIn(language).authoring;
+function firstLesson(language: LanguageTag): { title: string; summary: string; steps: SkeletonStep[] } {
+	const { recorded, first } = textsIn(pageLanguageOf(language)).authoring;
 	const { title, step, goal, starting } = first;
 	const steps: SkeletonStep[] = [
 		{
@@ -35,7 +35,7 @@ function firstLesson(language: Language): { title: string; summary: string; step
 }
 
 /** Creates a lesson and its translations, and adds it to the course if there is one. Returns the message to print. */
-export function newLesson(id: string, chapter: string, original: Language = SOURCE_LANGUAGE): string {
+export function newLesson(id: string, chapter: string, original: LanguageTag = SOURCE_LANGUAGE): string {
 	if (!/^[a-z][a-z0-9-]*$/.test(id))
 		throw new InputError(
 			`\`${id}\` can't be a lesson ID. Use lowercase letters, digits and hyphens, and start with a letter.`
@@ -46,8 +46,10 @@ export function newLesson(id: string, chapter: string, original: Language = SOUR
 	const added = existsSync(course) || chapter ? addToCourse(course, id, chapter) : '';
 	mkdirSync(folder, { recursive: true });
 	const settings = { minutes: 10, era: DEFAULT_ERA, cluster: '{ managers: 3, workers: 2 }' };
-	const complete = (language: Language): string => skeleton({ ...firstLesson(language), ...settings });
-	for (const language of LANGUAGES) {
+	const complete = (language: LanguageTag): string => skeleton({ ...firstLesson(language), ...settings });
+	// An author who writes in a language of their own has no use for the course's.
+	const languages = COMPLETE_LANGUAGES.some((one) => one === original) ? COMPLETE_LANGUAGES : [original];
+	for (const language of languages) {
 		const text = complete(language);
 		writeFileSync(
 			join(folder, `${language}.md`),
@@ -55,7 +57,7 @@ export function newLesson(id: string, chapter: string, original: Language = SOUR
 		);
 	}
 	return (
-		`Created ${LANGUAGES.map((language) => `${folder}/${language}.md`).join(' and ')}${added}.\n` +
+		`Created ${languages.map((language) => `${folder}/${language}.md`).join(' and ')}${added}.\n` +
 		`Commands and goals go into ${original}.md (use --language to choose another).\n\n` +
 		`Edit it with a live preview:  npx --no-install swarmlab lesson preview ${id}\n` +
 		`Check it:                     npx --no-install swarmlab lesson test --seeds 1 ${folder}\n`

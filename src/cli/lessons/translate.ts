@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeTranslation } from '../../core/lesson/translation/write.ts';
-import { LANGUAGES, type Language } from '../../core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, type LanguageTag } from '../../core/locale/languages.ts';
 import {
 	fileIn,
 	findLessons,
 	languageOfName,
-	LESSON_FILES,
+	LESSON_FILE,
 	readLesson,
 	readOriginal,
 	readText
@@ -14,22 +14,23 @@ import {
 import { InputError } from '../../site/input-error.ts';
 
 /** Creates each missing translation file, prefilled with the original text. Returns the message to print. */
-export function startTranslations(path: string, only: Language | undefined): string {
+export function startTranslations(path: string, only: LanguageTag | undefined): string {
 	const { files, course } = findLessons([path]);
 	const originals = files.filter((file) => languageOfName(file.path) && !readOriginal(file));
 	if (originals.length === 0)
-		throw new InputError(`${path} has no lesson to translate. Name a folder with ${LESSON_FILES.join(' or ')}.`);
+		throw new InputError(`${path} has no lesson to translate. Name a folder with ${LESSON_FILE}.`);
 	// Parse all lessons first, so that nothing is written if any is invalid.
 	for (const file of originals) readLesson(file, course);
 	let created = '';
 	for (const file of originals) {
-		for (const language of only ? [only] : LANGUAGES) {
+		for (const language of only ? [only] : COMPLETE_LANGUAGES) {
 			const target = join(dirname(file.shown), `${language}.md`);
 			if (fileIn(dirname(file.path), `${language}.md`)) continue;
 			writeFileSync(target, writeTranslation(readText(file.path), file.language));
 			created += `Created ${target}.\n`;
 		}
 	}
-	if (!created) return `${path} lacks no translation, so nothing was written.\n`;
+	if (!created)
+		return `${path} already has ${(only ? [only] : COMPLETE_LANGUAGES).map((one) => `${one}.md`).join(' and ')}, so nothing was written.${only ? '' : ' For another language, add --language, as in --language de.'}\n`;
 	return `${created}Replace the words, then check them: npx --no-install swarmlab lesson lint ${path}\n`;
 }

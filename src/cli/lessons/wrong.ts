@@ -1,4 +1,5 @@
 // Plays a step's `wrong` attempts, and finds what the learner reads after each.
+import { pageLanguageOf } from '../../core/locale/languages.ts';
 import { observationHtml } from '../../common/goal-note.ts';
 import { shortCommand } from '../../common/program-name.ts';
 import { reportHtml } from '../../common/test-report.ts';
@@ -60,7 +61,7 @@ const isSaidLater = (step: Step, says: string): boolean =>
 function noteIn(play: LessonPlay, lesson: Lesson, { say, found }: CheckState, goal: number): string {
 	const item = checksOf(play.runner.step)[goal]!.else.findIndex((note) => note.say === say);
 	const own = checksOf(stepIn(lesson, play))[goal]!.else[item]?.say ?? say;
-	const texts = textsIn(lesson.language);
+	const texts = textsIn(pageLanguageOf(lesson.language));
 	const report = play.failure?.goal === goal ? play.failure.report : undefined;
 	return htmlToText(reportHtml(report, own || observationHtml(found, texts.observations), texts));
 }
@@ -69,7 +70,7 @@ function brokenTexts(play: LessonPlay, lesson: Lesson): string[] {
 	const names = play.falseInvariants.map(({ name }) => name);
 	const reportOf = (i: number) => (play.failure?.invariant === i ? play.failure.report : undefined);
 	return (stepIn(lesson, play).always ?? []).flatMap(({ name, broken }, i) =>
-		names.includes(name) ? htmlToText(reportHtml(reportOf(i), broken, textsIn(lesson.language))) : []
+		names.includes(name) ? htmlToText(reportHtml(reportOf(i), broken, textsIn(pageLanguageOf(lesson.language)))) : []
 	);
 }
 
@@ -93,7 +94,7 @@ function messageIn(play: LessonPlay, lesson: Lesson): string {
 			if (!action) return '';
 			const [text, machine] =
 				action.type === 'command' ? [shortCommand(action.text), action.node] : [faultOf(action) ?? '', ''];
-			return textsIn(lesson.language).page.goals.nextCard(text, machine).replaceAll('`', '');
+			return textsIn(pageLanguageOf(lesson.language)).page.goals.nextCard(text, machine).replaceAll('`', '');
 		}
 		default:
 			return '';

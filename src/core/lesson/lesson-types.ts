@@ -1,5 +1,5 @@
 // Types for parsed lessons, which are plain data. All HTML fields come from our own Markdown renderer.
-import type { Language } from '../locale/languages.ts';
+import type { LanguageTag } from '../locale/languages.ts';
 import type { Blocks } from './parse/blocks.ts';
 import type { FileChange } from './files/change.ts';
 import type { LessonFormat } from './parse/format.ts';
@@ -261,7 +261,7 @@ export interface Lesson {
 	/** The version of the lesson format. */
 	format: LessonFormat;
 	id: string;
-	language: Language;
+	language: LanguageTag;
 	title: string;
 	summary: string;
 	/** What the lesson is based on: a URL, the short name of an article that the course follows, or ''. */

@@ -3,7 +3,7 @@ import type { ErrorData } from '../../app/catalog/errors/lazy.ts';
 import ErrorsPage from '../../app/errors/ErrorsPage.svelte';
 import type { ErrorEntry } from '../../core/lesson/errors/entry.ts';
 import type * as Words from '../../languages/en/errors.ts';
-import { LANGUAGES, type Language } from '../../core/locale/languages.ts';
+import { folderOf, LANGUAGES, type Language } from '../../core/locale/languages.ts';
 import { withSiteUrl } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
 import { renderComponent, styleElement } from '../stills/render-component.ts';
@@ -21,7 +21,9 @@ export async function errorPages(
 	const files = new Map<string, string>();
 	const pages = LANGUAGES.map((language) => ({ language, page: errorsPage(language) }));
 	for (const { language, page } of pages) {
-		const { errors: words } = (await import(`../../languages/${language}/errors.ts`)) as typeof Words;
+		const { errors: words } = (await import(
+			`../../languages/${folderOf(language, 'errors.ts')}/errors.ts`
+		)) as typeof Words;
 		const data: ErrorData = { entries: entriesIn(language), words };
 		const { html, styles } = renderComponent(ErrorsPage, { ...data, language });
 		const text = `<!doctype html>

@@ -1,3 +1,4 @@
+import { folderOf, pageLanguageOf } from '../../core/locale/languages.ts';
 import Essay from '../../app/essay/Essay.svelte';
 import LegendMark from '../../app/essay/LegendMark.svelte';
 import type { RenderedEssay } from '../../app/essay/rendered-essay.ts';
@@ -18,8 +19,8 @@ export async function essayBody(
 	translations: RenderedEssay['translations'],
 	lessons: readonly Lesson[]
 ): Promise<Rendered> {
-	const { language } = essay;
-	const { essay: words } = (await import(`../../languages/${language}/essay.ts`)) as typeof Words;
+	const language = pageLanguageOf(essay.language);
+	const { essay: words } = (await import(`../../languages/${folderOf(language, 'essay.ts')}/essay.ts`)) as typeof Words;
 	const styles: string[] = [];
 	const use = (part: Rendered): string => {
 		styles.push(...part.styles);
@@ -35,7 +36,7 @@ export async function essayBody(
 	const blockHtml = async (block: Block): Promise<string> => {
 		if (block.type !== 'simulation') return proseHtml(textOf(block), prose);
 		const { figure } = block;
-		return `<div class="essay-figure" id="figure-${escapeText(figure.id)}">${use(await figureHtml(figure, language, figure.id))}</div>`;
+		return `<div class="essay-figure" dir="ltr" id="figure-${escapeText(figure.id)}">${use(await figureHtml(figure, language, figure.id))}</div>`;
 	};
 	const parts: RenderedEssay['parts'] = [];
 	for (const { id, title, blocks } of essay.steps) {

@@ -4,7 +4,7 @@ import MarkdownIt from 'markdown-it';
 import StaticHeader from '../../app/ui/widgets/StaticHeader.svelte';
 import { examplePostPage } from '../../common/example-post.ts';
 import type * as Words from '../../languages/en/errors.ts';
-import { LANGUAGES } from '../../core/locale/languages.ts';
+import { folderOf, LANGUAGES } from '../../core/locale/languages.ts';
 import { withSiteUrl } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
 import { renderComponent, styleElement } from '../stills/render-component.ts';
@@ -21,8 +21,10 @@ export async function examplePages(sources: string, index: string, address?: str
 	const files = new Map<string, string>();
 	const pages = LANGUAGES.map((language) => ({ language, page: examplePostPage(language) }));
 	for (const { language, page } of pages) {
-		const { errors: words } = (await import(`../../languages/${language}/errors.ts`)) as typeof Words;
-		const markdown = read(`languages/${language}/example-post.md`);
+		const { errors: words } = (await import(
+			`../../languages/${folderOf(language, 'errors.ts')}/errors.ts`
+		)) as typeof Words;
+		const markdown = read(`languages/${folderOf(language, 'example-post.md')}/example-post.md`);
 		const [title = '', summary = ''] = markdown.replace(/^# /, '').split(/(?:\r?\n){2}/);
 		const header = renderComponent(StaticHeader, { language, pageIn: examplePostPage, dark: words.dark });
 		const text = `<!doctype html>

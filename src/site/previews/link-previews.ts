@@ -1,8 +1,8 @@
 // Gives a published site's pages the picture that chats and social networks show next to a link.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { languageTag } from '../../core/locale/language-tags.ts';
 import { escapeText } from '../../core/formats/html.ts';
-import { LANGUAGES, SOURCE_LANGUAGE } from '../../core/locale/languages.ts';
 import { inLightColors } from './image.ts';
 import { loadRasterizer, type Rasterizer } from './rasterizer.ts';
 
@@ -32,7 +32,7 @@ export async function writeLinkPreviews(site: string, address: string, rasterize
 		const [, lesson] = /<html[^>]* data-lesson="([^"]*)"/.exec(page) ?? [];
 		const [, language] = /<html[^>]* lang="([^"]*)"/.exec(page) ?? [];
 		const candidates = [
-			...(lesson ? [lesson, ...LANGUAGES.map((one) => `${lesson}.${one}`)] : []),
+			...(lesson ? [lesson, ...[...alts.keys()].filter((one) => originalOf(one) === lesson)] : []),
 			`${SITE}.${language}`
 		];
 		const image = candidates.find((one) => alts.has(one)) ?? SITE;
@@ -48,6 +48,10 @@ export async function writeLinkPreviews(site: string, address: string, rasterize
 	return warnings;
 }
 
+/** Removes the language from an image's name, such as `first-swarm.de`. */
+const originalOf = (name: string): string =>
+	name.replace(/\.([^.]+)$/, (end, tag: string) => (languageTag(tag) ? '' : end));
+
 /** Returns each image's text alternative, as HTML, by the image's name without an extension. */
 function writePngs(
 	folder: string,
@@ -60,8 +64,7 @@ function writePngs(
 	const replaced: string[] = [];
 	const shortened: string[] = [];
 	for (const name of names) {
-		const language = LANGUAGES.find((one) => one !== SOURCE_LANGUAGE && name.endsWith(`.${one}`));
-		const original = language ? name.slice(0, -language.length - 1) : name;
+		const original = originalOf(name);
 		// Without a font for all its letters, a file shows the original, or else the site's picture.
 		const drawn = [name, original].find((one) => names.has(one) && hasAllLetters(one)) ?? SITE;
 		const svg = read(drawn);

@@ -3,7 +3,7 @@ import { FIGURE_TEXTS } from '../../app/course/figure/lazy.ts';
 import type { FigureBlock } from '../../app/course/figure/still.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
-import { LANGUAGES } from '../../core/locale/languages.ts';
+import { LANGUAGES, pageLanguageOf } from '../../core/locale/languages.ts';
 import { withoutComments } from './only-picture.ts';
 import { renderComponent, styleElement } from './render-component.ts';
 import { stillOf } from './still.ts';
@@ -15,7 +15,7 @@ import { stillOf } from './still.ts';
 export async function withStills(lesson: Lesson): Promise<Lesson> {
 	const withStill = async (block: Block): Promise<Block | FigureBlock> => {
 		if (block.type !== 'simulation') return block;
-		const { still, styles } = await stillOf(block.figure, lesson.language);
+		const { still, styles } = await stillOf(block.figure, pageLanguageOf(lesson.language));
 		const early = lesson.steps[0]!.blocks.includes(block) ? await earlyHtml(block.figure, lesson) : undefined;
 		return { ...block, still: { ...still, wide: styleElement(styles) + still.wide }, early };
 	};
@@ -30,7 +30,7 @@ async function earlyHtml(figure: Figure, lesson: Lesson): Promise<FigureBlock['e
 		// Give each language its own SVG IDs. All languages share one page, and patterns defined in a hidden element aren't
 		// drawn.
 		const idPrefix = `${language}-${figure.id}`;
-		const { still, styles } = await stillOf(figure, lesson.language, idPrefix);
+		const { still, styles } = await stillOf(figure, pageLanguageOf(lesson.language), idPrefix);
 		const words = await FIGURE_TEXTS[language].request();
 		const widget = renderComponent(
 			Widget,

@@ -1,4 +1,5 @@
-// Tests adding a language to a copy of the project, following src/languages/README.md. The new language is English in ⟦brackets⟧.
+// Tests adding a language to a copy of the project, following src/languages/README.md. The new language is English in ⟦brackets⟧,
+// and partial: it lacks most files, and one group of keys.
 // @module-tag full
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -12,6 +13,7 @@ import { IS_FULL } from '../../tiers.ts';
 import { useSite } from '../support/site.ts';
 
 const TAG = 'en-XA';
+const FILES = ['page.ts', 'cluster.ts', 'start.json'];
 const project = mkdtempSync(join(tmpdir(), 'swarmlab-language-'));
 afterAll(() => rmSync(project, { recursive: true }));
 
@@ -28,15 +30,14 @@ function addLanguage(languages: string): void {
 	const read = (name: string): string => readFileSync(join(languages, name), 'utf8');
 	mkdirSync(join(languages, TAG));
 	write('marked.js', MARKED);
-	for (const file of readdirSync(join(languages, 'en')).filter((one) => one.endsWith('.ts'))) {
+	for (const file of FILES.filter((one) => one.endsWith('.ts'))) {
 		const name = /^export (?:const|function) (\w+)/m.exec(read(`en/${file}`))![1]!;
-		const imports = `import { ${name} as en } from '../en/${file}'; import { marked } from './marked.js';`;
-		write(file, `${imports} export const ${name} = marked(en);`);
+		const imports = `import { ${name} as en } from '../en/${file}'; import { marked } from './marked.js'; import { withEnglish } from '../with-english.ts';`;
+		write(file, `${imports} export const ${name} = withEnglish(en, { ...marked(en), editor: {} });`);
 	}
-	write('example-post.md', read('en/example-post.md'));
 	write('start.json', read('en/start.json').replace(/: "(.*)"/g, ': "⟦$1⟧"'));
 	const table = join(project, 'src/core/locale/languages.ts');
-	const row = `'${TAG}': { name: '⟦English⟧', short: '⟦EN⟧', lessons: '⟦Lessons⟧' }`;
+	const row = `'${TAG}': { name: '⟦English⟧', short: '⟦EN⟧', lessons: '⟦Lessons⟧', files: ${JSON.stringify(FILES)} }`;
 	writeFileSync(table, readFileSync(table, 'utf8').replace(/(const \w+ = \{\n[^]*?)\n\};/, `$1, ${row} };`));
 }
 
@@ -76,6 +77,7 @@ it('a browser set to the new language gets a translated page, and untranslated l
 		`⟦${en.diagramNames.replicas[0]}⟧`
 	);
 	expect(await page.locator('[data-pane=web]').textContent()).toBe(`⟦${en.panes.web}⟧`);
+	await page.getByText(en.editor.tab, { exact: true }).waitFor();
 	await page.goto(`${site.origin}/#/contents`);
 	await expect.poll(() => page.locator('h1').first().textContent()).toContain('⟦');
 	expect(readFileSync(join(project, 'dist/index.html'), 'utf8')).toContain('⟦Your browser is too old');

@@ -1,6 +1,6 @@
 import type { ExpectStatic } from 'vitest';
 import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
-import type { Language } from '../../../src/core/locale/languages.ts';
+import { pageLanguageOf, type Language, type LanguageTag } from '../../../src/core/locale/languages.ts';
 import type { DiagramKey, Learner, TextAlternative } from './learner.ts';
 
 /** Patterns by diagram. Each must match the diagram's summary, or a table row with its cells joined by vertical bars. */
@@ -11,12 +11,12 @@ export interface Claims {
 	lessons: Record<string, Record<string, Claimed>>;
 }
 
-export function inLanguage(claimed: Claimed, words: Claims['words'], language: Language): Claimed {
+export function inLanguage(claimed: Claimed, words: Claims['words'], language: LanguageTag): Claimed {
 	const said = (pattern: string): string =>
 		pattern.replace(/⟨[^⟩]+⟩/g, (word) => {
 			const row = words[word];
 			if (!row) throw new Error(`claims.yaml has no word ${word}`);
-			return row[language];
+			return row[pageLanguageOf(language)];
 		});
 	return Object.fromEntries(Object.entries(claimed).map(([diagram, patterns]) => [diagram, patterns.map(said)]));
 }

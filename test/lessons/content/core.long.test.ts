@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { lintLesson } from '../../../src/cli/lessons/lint.ts';
 import { newReport } from '../../../src/cli/lessons/report.ts';
 import { formatAction, mainSteps, solutionOf, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES, type Language } from '../../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, type Language } from '../../../src/core/locale/languages.ts';
 import { COURSE, courseLesson } from '../course.ts';
 
 const { chapters, electives } = COURSE.course;
@@ -27,7 +27,7 @@ function isTask(step: Step): boolean {
 
 const needsOnlyClicks = (step: Step): boolean => !isTask(step) && !step.blocks.some(({ turn }) => turn);
 
-test.each(LANGUAGES)('the core takes 150 minutes at most in %s', (language) => {
+test.each(COMPLETE_LANGUAGES)('the core takes 150 minutes at most in %s', (language) => {
 	const rows = CORE.map((id) => {
 		const lesson = lessonOf(id, language);
 		const steps = mainSteps(lesson.steps);

@@ -15,7 +15,7 @@ import {
 	type Prediction
 } from '../../../src/core/lesson/lesson-types.ts';
 import { shownOrder } from '../../../src/core/lesson/questions/shown-order.ts';
-import { LANGUAGES } from '../../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { commandsIn, type UsedCommand } from '../../../src/site/cheat-sheet/commands.ts';
 import { taughtBy } from '../../../src/site/cheat-sheet/taught.ts';
 import { wholeCourse } from '../course.ts';
@@ -28,7 +28,8 @@ const route = course.chapters.flatMap((chapter) => chapter.lessons.map(english))
 test('every lesson ends with a short list of what to remember', () => {
 	const guided = all.filter(({ incident }) => !incident);
 	console.log(`${guided.length} endings`);
-	expect(guided).toHaveLength(route.length * LANGUAGES.length);
+	for (const wanted of COMPLETE_LANGUAGES)
+		expect(guided.filter(({ language }) => language === wanted)).toHaveLength(route.length);
 	for (const { id, language, steps } of guided) {
 		const list = steps.at(-1)!.blocks.find((block) => block.type === 'remember');
 		expect([3, 4, 5], `${id}/${language}`).toContain(list?.html.match(/<li>/g)?.length);
@@ -156,35 +157,38 @@ test('each prediction that was missed comes back with its answer and a reason', 
 	expect(count).toBeGreaterThan(0);
 });
 
-test.each(LANGUAGES)("in %s, neither a choice's length nor its position gives away an incident's cause", (language) => {
-	const wins = new Map<string, number>();
-	let causes = 0;
-	for (const { id, incident } of all.filter((one) => one.language === language)) {
-		if (!incident) continue;
-		const choices = incident.diagnoses ?? [];
-		expect(new Set(choices.map(({ html }) => html)).size, id).toBe(4);
-		expect(
-			choices.map((one) => one.id),
-			id
-		).toEqual(english(id).incident!.diagnoses!.map((one) => one.id));
-		const lengths = choices.map(({ html }) => htmlToText(html).length);
-		for (const [seed, { step }] of incident.causes.entries()) {
-			causes++;
-			const right = choices.findIndex((one) => one.id === step.id);
-			const win = (guess: string, share: number): void => void wins.set(guess, (wins.get(guess) ?? 0) + share);
-			const ranks = lengths
-				.toSorted((a, b) => a - b)
-				.flatMap((length, rank) => (length === lengths[right] ? rank : []));
-			for (const rank of ranks) win(`length ${rank}`, 1 / ranks.length);
-			for (let i = 0; i < 10; i++)
-				win(
-					`place ${shownOrder({ choices }, { id, seed: seed + i * incident.causes.length }, 'diagnosis').indexOf(right)}`,
-					0.1
-				);
+test.each(COMPLETE_LANGUAGES)(
+	"in %s, neither a choice's length nor its position gives away an incident's cause",
+	(language) => {
+		const wins = new Map<string, number>();
+		let causes = 0;
+		for (const { id, incident } of all.filter((one) => one.language === language)) {
+			if (!incident) continue;
+			const choices = incident.diagnoses ?? [];
+			expect(new Set(choices.map(({ html }) => html)).size, id).toBe(4);
+			expect(
+				choices.map((one) => one.id),
+				id
+			).toEqual(english(id).incident!.diagnoses!.map((one) => one.id));
+			const lengths = choices.map(({ html }) => htmlToText(html).length);
+			for (const [seed, { step }] of incident.causes.entries()) {
+				causes++;
+				const right = choices.findIndex((one) => one.id === step.id);
+				const win = (guess: string, share: number): void => void wins.set(guess, (wins.get(guess) ?? 0) + share);
+				const ranks = lengths
+					.toSorted((a, b) => a - b)
+					.flatMap((length, rank) => (length === lengths[right] ? rank : []));
+				for (const rank of ranks) win(`length ${rank}`, 1 / ranks.length);
+				for (let i = 0; i < 10; i++)
+					win(
+						`place ${shownOrder({ choices }, { id, seed: seed + i * incident.causes.length }, 'diagnosis').indexOf(right)}`,
+						0.1
+					);
+			}
 		}
+		const rates = [...wins].map(([guess, count]) => `${guess}: ${Math.round((100 * count) / causes)}%`).sort();
+		console.log(`${causes} causes; ${rates.join(', ')}`);
+		expect(Math.max(...wins.values()) / causes, rates.join()).toBeLessThan(0.36);
+		expect(causes).toBeGreaterThan(0);
 	}
-	const rates = [...wins].map(([guess, count]) => `${guess}: ${Math.round((100 * count) / causes)}%`).sort();
-	console.log(`${causes} causes; ${rates.join(', ')}`);
-	expect(Math.max(...wins.values()) / causes, rates.join()).toBeLessThan(0.36);
-	expect(causes).toBeGreaterThan(0);
-});
+);

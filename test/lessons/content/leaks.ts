@@ -1,3 +1,4 @@
+import { inLanguage } from '../../../src/core/locale/languages.ts';
 import type { Block, FigureRow, Lesson, Prediction, Step } from '../../../src/core/lesson/lesson-types.ts';
 import { printedAnswer } from '../../../src/core/lesson/questions/printed-answer.ts';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
@@ -36,7 +37,7 @@ const SEGMENTERS = {
 
 /** Returns the stems of a text's content words. */
 function words(text: string, language: Lesson['language']): Set<string> {
-	const found = [...SEGMENTERS[language].segment(text.toLowerCase().replaceAll('’', "'"))]
+	const found = [...inLanguage(SEGMENTERS, language).segment(text.toLowerCase().replaceAll('’', "'"))]
 		.filter(({ isWordLike }) => isWordLike)
 		.map(({ segment }) => segment)
 		.filter((word) => !EMPTY.has(word))

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LANGUAGES, type Language } from '../../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES, type LanguageTag } from '../../../src/core/locale/languages.ts';
 import { loadCourse } from '../../../src/site/find-lessons.ts';
 import { guidedLessons } from '../guided.ts';
 
@@ -8,7 +8,7 @@ import { guidedLessons } from '../guided.ts';
  * Patterns for the basic glossary terms. A lesson that uses one must link it once. The lessons on standalone Swarm are exempt,
  * because the same words mean other things there.
  */
-const COMMON: Readonly<Record<string, Readonly<Record<Language, RegExp>>>> = {
+const COMMON: Readonly<Record<string, Readonly<Record<LanguageTag, RegExp>>>> = {
 	swarm: { en: /\bswarm\b(?! mode)/, 'zh-CN': /集群/u },
 	node: { en: /\bnodes?\b/, 'zh-CN': /(?<!管理|工作)节点/u },
 	manager: { en: /\bmanagers?\b/, 'zh-CN': /管理节点/u },
@@ -44,7 +44,7 @@ test('a lesson links each common word that it uses to the glossary', () => {
 	const unlinked = files.flatMap(({ path, shown, language }) => {
 		const text = readFileSync(path, 'utf8');
 		return Object.entries(COMMON)
-			.filter(([id, word]) => word[language].test(prose(text)) && !text.includes(`](term:${id})`))
+			.filter(([id, word]) => word[language]?.test(prose(text)) && !text.includes(`](term:${id})`))
 			.map(([id]) => `${shown}: ${id}`);
 	});
 	expect(unlinked).toEqual([]);
@@ -63,8 +63,9 @@ test('every term of the glossary is linked to by some lesson, and every common w
 	expect(terms.length).toBeGreaterThan(0);
 });
 
-test('our own glossary has every term in every language', () => {
+test('our own glossary has every term in every complete language', () => {
 	const { glossary } = loadCourse('lessons');
 	expect(glossary.size).toBeGreaterThan(20);
-	for (const [id, entry] of glossary) expect(Object.keys(entry), id).toEqual(LANGUAGES);
+	for (const [id, entry] of glossary)
+		expect(Object.keys(entry), id).toEqual(expect.arrayContaining(COMPLETE_LANGUAGES));
 });

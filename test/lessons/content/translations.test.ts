@@ -2,11 +2,20 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { readAll } from '../../../src/cli/lessons/read-all.ts';
 import { lintLanguages } from '../../../src/cli/lessons/test.ts';
 import { startTranslations } from '../../../src/cli/lessons/translate.ts';
 import { checksOf, commandsOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { findLessons, lessonsAffectedBy, readEdited, readOriginal } from '../../../src/site/find-lessons.ts';
+import {
+	findLessons,
+	lessonsAffectedBy,
+	readEdited,
+	readOriginal,
+	skippedFiles
+} from '../../../src/site/find-lessons.ts';
+import { lessonFiles } from '../../../src/site/lesson-files.ts';
+import { readLessons } from '../../../src/site/read-lessons.ts';
 import { courseLesson } from '../course.ts';
 
 const ORIGINAL = `---
@@ -174,7 +183,7 @@ describe('a text-only translation', () => {
 
 	it.each([
 		[/^zh-CN.md:2: .*no such file/, { 'en.md': undefined }],
-		[/^zh-CN.md:2: .*Allowed: en.md/, zh('en.md', '../b/en.md')],
+		[/^zh-CN.md:2: .*such as en.md/, zh('en.md', '../b/en.md')],
 		[/^zh-CN.md:3: .*can't have `era`/, zh('title', 'era: "29"\ntitle')],
 		[/^en.md:23: there's no machine `mgr9`/, en('mgr1$', 'mgr9$')]
 	])('reports a mistake once, where it is: %s', (message, files) => {
@@ -208,6 +217,54 @@ describe('a text-only translation', () => {
 		).toEqual([]);
 		console.log(`${translations.length} translations`);
 		expect(translations.length).toBeGreaterThan(0);
+	});
+});
+
+describe("a lesson in a language that the page doesn't have", () => {
+	const languagesOf = (files: Files): string[] => lint(files).lessons.map(({ language }) => language);
+
+	it('is started by `translate`, fits its original, and takes advice in its own language or in English', () => {
+		const folder = folderWith({ '../advice.yaml': `${ADVICE}  fi: Ei ole {service}.\n` });
+		for (const tag of ['fi', 'pt-BR']) expect(startTranslations(folder, tag)).toContain(`${tag}.md`);
+		expect(startTranslations(folder, 'fi')).toContain('already has fi.md');
+		const { lessons, mistakes } = readAll([folder]);
+		expect([...mistakes, ...lintLanguages(lessons).flatMap(({ problems }) => problems)]).toEqual([]);
+		expect(lessons.map(({ language, steps }) => [language, checksOf(steps[0]!)[0]!.else[0]!.say])).toEqual([
+			['en', 'No web.'],
+			['zh-CN', '没有 web。'],
+			['fi', 'Ei ole web.'],
+			['pt-BR', 'No web.']
+		]);
+	});
+
+	it('can be the only file, or the original, in any case', () => {
+		const alone = { 'en.md': undefined, 'zh-CN.md': undefined, 'PT-br.md': ORIGINAL };
+		expect(languagesOf(alone)).toEqual(['pt-BR']);
+		expect(languagesOf({ ...alone, 'en.md': TRANSLATION.replace('en.md', 'pt-br.md') })).toEqual(['pt-BR', 'en']);
+	});
+
+	it("isn't seen in notes and drafts", () => {
+		const drafts = ['README', 'notes', 'new', 'old', 'en-draft', 'en-copy'].map((name) => [`${name}.md`, ORIGINAL]);
+		const files = { ...(Object.fromEntries(drafts) as Files), 'to-do.md': '- Write a second step' };
+		expect(languagesOf(files)).toEqual(['en', 'zh-CN']);
+		expect(skippedFiles(folderWith(files))).toEqual([]);
+	});
+
+	it.each([
+		['pt_BR.md', TRANSLATION, 'For Brazilian Portuguese, write pt-BR'],
+		['german.md', TRANSLATION, "`german` isn't a language tag. Use a BCP 47 tag"],
+		['fi.md', '## Alku', "it doesn't start with settings"]
+	])('gets a warning if %s is skipped', (name, text, warning) => {
+		expect(skippedFiles(folderWith({ [name]: text }))).toEqual([expect.stringContaining(warning)]);
+	});
+
+	it("is in the site's index, with its own title", () => {
+		const { lessons, course } = readLessons([folderWith({ 'fi.md': TRANSLATION.replace('扩容', 'Skaalaus') })]);
+		const { index } = lessonFiles(lessons, course);
+		expect(index.languages).toEqual([...LANGUAGES, 'fi']);
+		expect(index.lessons[0]).toMatchObject({ title: { en: 'Scale', fi: 'Skaalaus' } });
+		expect(index.lessons[0]!.files['fi']).toContain('a/fi-');
+		expect(index.search['fi']).toContain('search-fi-');
 	});
 });
 

@@ -5,7 +5,7 @@ import { eventsOf } from '../../../src/core/lesson/incident/events.ts';
 import { mistakeOf } from '../../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { checksOf, formatAction, solutionOf } from '../../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES } from '../../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { readErrors } from '../../../src/site/errors/read-errors.ts';
 import { guidedLessons } from '../guided.ts';
 import { incidents } from './incidents.ts';
@@ -22,7 +22,8 @@ test('the course lists its incidents in every language, from the easiest to the 
 	const causes = all.flatMap(({ languages }) => languages[0]!.incident!.causes);
 	console.log(`${all.length} incidents with ${causes.length} causes; difficulties ${difficulties.join('')}`);
 	expect(difficulties).toEqual(difficulties.toSorted());
-	for (const { languages } of all) expect(languages.map(({ language }) => language)).toEqual(LANGUAGES);
+	for (const { languages } of all)
+		expect(languages.map(({ language }) => language)).toEqual(expect.arrayContaining(COMPLETE_LANGUAGES));
 });
 
 test.each(all)('$id has variants, and links to lessons and errors that exist', ({ languages }) => {

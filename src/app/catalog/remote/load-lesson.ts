@@ -4,16 +4,19 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { EncodingError, decodeTextFile } from '../../../core/formats/file-text.ts';
 import type { RemoteLessonTexts } from '../../../languages/en/elsewhere.ts';
 import {
+	folderOf,
 	LANGUAGE_INFO,
-	SOURCE_LANGUAGE,
-	byLanguage,
 	LANGUAGES,
-	type Language
+	pageLanguageOf,
+	SOURCE_LANGUAGE,
+	type Language,
+	type LanguageTag
 } from '../../../core/locale/languages.ts';
+import { languageTag } from '../../../core/locale/language-tags.ts';
 import { translationUrl } from '../../routing/remote-lesson.ts';
 import { showConfirmDialog } from '../../ui/widgets/confirm-dialog.ts';
 import { saveValue, loadValue } from '../../storage/storage.ts';
-import { loadGlossary } from '../site-index.ts';
+import { loadGlossary, SITE_LANGUAGES } from '../site-index.ts';
 import { fetchRemote, type RemoteResponse } from './fetch-remote.ts';
 import { parseRemoteLesson } from './parse-remote.ts';
 import { withPictures } from './pictures.ts';
@@ -23,7 +26,8 @@ const TEXTS = import.meta.glob<RemoteLessonTexts>('../../../languages/*/elsewher
 	eager: true,
 	import: 'elsewhere'
 });
-const textsIn = (language: Language): RemoteLessonTexts => TEXTS[`../../../languages/${language}/elsewhere.ts`]!;
+const textsIn = (language: LanguageTag): RemoteLessonTexts =>
+	TEXTS[`../../../languages/${folderOf(pageLanguageOf(language), 'elsewhere.ts')}/elsewhere.ts`]!;
 
 /** Size limit for a lesson file, about 100 times the size of a typical lesson. */
 const MAX_BYTES = 2_000_000;
@@ -44,7 +48,7 @@ class RemoteLessonError extends Error {
  */
 export async function loadRemoteLesson(
 	lesson: string,
-	language: Language,
+	language: LanguageTag,
 	onRefused: (problem: { title: string; text: string } | undefined) => void
 ): Promise<Lesson | undefined> {
 	try {
@@ -58,7 +62,7 @@ export async function loadRemoteLesson(
 
 const loading = new Map<string, Promise<Lesson>>();
 
-function loadOnce(lesson: string, language: Language): Promise<Lesson> {
+function loadOnce(lesson: string, language: LanguageTag): Promise<Lesson> {
 	const key = `${language} ${lesson}`;
 	const known = loading.get(key) ?? load(lesson, language);
 	loading.set(key, known);
@@ -66,7 +70,7 @@ function loadOnce(lesson: string, language: Language): Promise<Lesson> {
 	return known;
 }
 
-async function load(lesson: string, language: Language): Promise<Lesson> {
+async function load(lesson: string, language: LanguageTag): Promise<Lesson> {
 	const t = textsIn(language);
 	const { host } = new URL(lesson);
 	if (!(await requestConsent(lesson, t.ask(host), t.about(lesson), t))) throw new RemoteLessonError('');
@@ -80,13 +84,16 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 		try {
 			const text = decodeTextFile(new Uint8Array(response.bytes));
 			const read = await parseRemoteLesson(
-				{ text, language: one ?? languageOf(text), file: address },
+				{ text, language: one ?? languageOfFile(address) ?? languageOf(text), file: address },
 				lesson,
 				await glossary(),
 				(name) => fetchSibling(name, response.address, t)
 			);
 			const shown = await withFilesFrom(await withPictures(read, response.address), response.address);
-			return { ...shown, intro: t.source(linkTo(response.address)) + shown.intro };
+			const source = t
+				.source(linkTo(response.address))
+				.replace('<p', `<p lang="${pageLanguageOf(language)}" dir="ltr"`);
+			return { ...shown, intro: source + shown.intro };
 		} catch (error) {
 			if (error instanceof EncodingError) throw new RemoteLessonError(t.broken(`${error.line}: ${error.message}`));
 			if (error instanceof LessonError) throw new RemoteLessonError(t.broken(error.message));
@@ -169,6 +176,9 @@ function linkTo(address: string): string {
 	return link.outerHTML;
 }
 
+const languageOfFile = (address: string): LanguageTag | undefined =>
+	languageTag(/\/([^/]+)\.md$/i.exec(new URL(address).pathname)?.[1] ?? '');
+
 /**
  * Guesses a lesson's language from the writing system of its title. Used when the file name doesn't specify a language.
  */
@@ -180,8 +190,8 @@ function languageOf(text: string): Language {
 
 /** Loads this site's glossary in all languages, so that remote lessons can link to its terms. */
 async function glossary(): Promise<Glossary> {
-	const all = await Promise.all(LANGUAGES.map(loadGlossary));
+	const all = await Promise.all(SITE_LANGUAGES.map(loadGlossary));
 	const entryOf = (id: string) =>
-		byLanguage((language) => all[LANGUAGES.indexOf(language)]!.find((term) => term.id === id)!);
+		Object.fromEntries(SITE_LANGUAGES.map((language, i) => [language, all[i]!.find((term) => term.id === id)!]));
 	return new Map(all[0]!.map(({ id }) => [id, entryOf(id)]));
 }

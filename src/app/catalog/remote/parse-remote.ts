@@ -22,7 +22,10 @@ export async function parseRemoteLesson(
 	load: (name: string) => Promise<{ text: string; file: string } | undefined>
 ): Promise<Lesson> {
 	const language = originalOf(own);
-	const original = language && { language, ...((await load(`${language}.md`)) ?? missingOriginal(own, language)) };
+	const original =
+		language === undefined
+			? undefined
+			: { language, ...((await load(`${language}.md`)) ?? missingOriginal(own, language)) };
 	const files = mayUseAdvice((original ?? own).text) ? await Promise.all(ADVICE_FILES.map(load)) : [];
 	const advice = new Map(files.flatMap((one) => (one ? [...parseAdvice(one.text, one.file)] : [])));
 	const defaults = { chapter: '', advice };

@@ -27,7 +27,7 @@
 	let id = $derived(
 		(answered.find(({ id }) => id === chosen) ?? answered.toSorted((a, b) => countIn(b) - countIn(a))[0])?.id
 	);
-	let loading = $derived(entries.find((entry) => entry.id === id)?.load(settings.language));
+	let loading = $derived(entries.find((entry) => entry.id === id)?.load(settings.lessonLanguage));
 	/** ID of the lesson whose correct answers are revealed. */
 	let revealed = $state<string | undefined>();
 	let hasRight = $derived(revealed === id);

@@ -27,7 +27,7 @@ export async function watchAttempt(
 ): Promise<void> {
 	const { course, notices, settings, workspace } = app;
 	const { recording } = attempt;
-	const [today, editions] = await Promise.all([course.load(id, settings.language, null), loadEditions(id)]);
+	const [today, editions] = await Promise.all([course.load(id, settings.lessonLanguage, null), loadEditions(id)]);
 	if (!today) return;
 	const chosen = chooseEdition(originalLesson(today), editions, attempt);
 	const lesson = withoutEmptyQuestions(chosen.fitting[0] ?? chosen.lesson);

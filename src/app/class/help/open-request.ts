@@ -23,7 +23,7 @@ export async function openRequest(app: AppState, id: string, t: LiveTexts['copy'
 	const file = await download(id);
 	if (typeof file === 'string') return file;
 	const { at, recording, answers, terminal, editor, isShortened } = file;
-	const lesson = await course.load(at.lesson, settings.language, recording.seed);
+	const lesson = await course.load(at.lesson, settings.lessonLanguage, recording.seed);
 	if (!lesson) return 'damaged';
 	// The list of the learner's commands has the texts of an incident's debrief.
 	await INCIDENT_TEXTS[settings.language].request();

@@ -170,7 +170,7 @@
 		{:else if lessons.length > 0}
 			<p>{t.lessons(lessons.length)}</p>
 			<ol>
-				{#each lessons as { id, languages } (id)}<li>{headOf({ languages }, settings.language).title}</li>{/each}
+				{#each lessons as { id, languages } (id)}<li>{headOf({ languages }, settings.lessonLanguage).title}</li>{/each}
 			</ol>
 		{/if}
 	{/if}

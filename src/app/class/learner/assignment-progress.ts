@@ -50,7 +50,7 @@ export function assignmentProgress({ course, saving, settings }: AppContext): Le
 	return course.entries.flatMap(({ id, languages }) => {
 		const seed = course.seedOf(id);
 		if (seed === undefined) return [];
-		const { title, steps } = headOf({ languages }, settings.language);
+		const { title, steps } = headOf({ languages }, settings.lessonLanguage);
 		const kept = recordedSteps(saving.worlds, id, seed);
 		const { done = [], skipped = [], assisted = [], step: left } = progress[id] ?? {};
 		const recorded = steps

@@ -1,4 +1,5 @@
 import { normalizeName } from '../../../core/grading/assignment.ts';
+import { offeredLanguage } from '../../settings/settings.svelte.ts';
 import { askToPersist } from '../../storage/persist.ts';
 import { canReload } from '../../ui/loading/can-reload.ts';
 import { saveValue, storage } from '../../storage/storage.ts';
@@ -108,6 +109,7 @@ export async function activateLearner(key: string, plan: ClassPlan | undefined, 
 	app.visit.confirm();
 	// Close the open lesson if its seed changed, so that it restarts with the assignment's machines.
 	if (seedOf() !== before) app.lessonNav.lesson = undefined;
-	if (plan?.language && plan.language !== app.settings.language) await app.setLanguage(plan.language);
+	if (plan?.language && plan.language !== app.settings.lessonLanguage)
+		await app.setLanguage(offeredLanguage(plan.language));
 	app.go(destination);
 }

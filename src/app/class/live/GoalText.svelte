@@ -11,7 +11,7 @@
 	const texts = useTexts();
 	let t = $derived(texts().live.goal);
 	let entry = $derived(lessons.find(({ id }) => id === lesson));
-	let loading = $derived(entry?.load(settings.language).catch(() => undefined));
+	let loading = $derived(entry?.load(settings.lessonLanguage).catch(() => undefined));
 </script>
 
 <p class="goal">

@@ -35,14 +35,14 @@
 		const { offer } = liveLearner;
 		const entry = COURSE_TITLES.current?.course.find(({ id }) => id === offer?.lesson);
 		if (!offer || !entry) return undefined;
-		const { title, steps } = headOf(entry, settings.language);
+		const { title, steps } = headOf(entry, settings.lessonLanguage);
 		return { ...offer, title, stepTitle: steps.find(({ id }) => id === offer.step)?.title ?? title };
 	});
 	/** The room's activity, once the learner has opened or dismissed it. */
 	let closedActivity = $state<string>();
 	let activityTitle = $derived.by(() => {
 		const entry = course.entries.find(({ id }) => id === room.activity);
-		return entry && headOf(entry, settings.language).title;
+		return entry && headOf(entry, settings.lessonLanguage).title;
 	});
 
 	function openActivity(): void {

@@ -25,7 +25,7 @@
 	let t = $derived(texts().live);
 	let lessons = $derived(
 		course.map((entry) => {
-			const { title, steps, minutes } = headOf(entry, settings.language);
+			const { title, steps, minutes } = headOf(entry, settings.lessonLanguage);
 			return { id: entry.id, title, steps, ...(entry.difficulty !== undefined && { incidentMinutes: minutes }) };
 		})
 	);

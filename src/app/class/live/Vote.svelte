@@ -21,8 +21,8 @@
 	$effect(() => {
 		// Each new status tries again, in case the lesson couldn't be loaded while the class was down.
 		void learner.news;
-		if (lesson?.id !== id || lesson.language !== settings.language)
-			void course.loadAsWritten(id, settings.language).then(
+		if (lesson?.id !== id || lesson.language !== settings.lessonLanguage)
+			void course.loadAsWritten(id, settings.lessonLanguage).then(
 				(loaded) => (lesson = loaded),
 				() => {}
 			);

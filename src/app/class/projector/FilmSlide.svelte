@@ -1,6 +1,7 @@
 <!-- @component A lesson's film. It waits at each prediction, and the clicker ends the wait or goes from step to step. -->
 <script lang="ts">
 	import { onMount, untrack } from 'svelte';
+	import { pageLanguageOf } from '../../../core/locale/languages.ts';
 	import LessonFilm from '../../course/watch/LessonFilm.svelte';
 	import { Screening } from '../../course/watch/screening.svelte.ts';
 	import { WATCH_TEXTS } from '../../course/watch/texts.ts';
@@ -13,7 +14,7 @@
 	const projection = useProjection();
 	const { show } = projection;
 	const { lesson, steps } = untrack(() => slide);
-	const t = WATCH_TEXTS[lesson.language];
+	const t = WATCH_TEXTS[pageLanguageOf(lesson.language)];
 	const screening = new Screening(lesson, { first: 0, last: steps.length - 1 }, show.click);
 
 	$effect(() => {

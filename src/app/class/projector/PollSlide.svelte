@@ -4,6 +4,8 @@
 -->
 <script lang="ts">
 	import { onMount, untrack } from 'svelte';
+	import { pageLanguageOf } from '../../../core/locale/languages.ts';
+	import { textAttributes } from '../../../core/locale/language-tags.ts';
 	import type { Poll } from '../../../classroom/live-protocol.ts';
 	import { countVotes, hasVoted, isAgreed, sumOf, votersIn, type PollRun } from '../../../classroom/votes.ts';
 	import { printedAnswer } from '../../../core/lesson/questions/printed-answer.ts';
@@ -126,7 +128,7 @@
 	{#if phase === POLL.run && player}
 		<Screen
 			scene={player.scene}
-			{language}
+			language={pageLanguageOf(language)}
 			rate={player.isPlaying ? 1 : 0}
 			asText={settings.asText}
 			{rows}
@@ -138,7 +140,7 @@
 				{#if premise}
 					<SceneDiagram
 						scene={premise}
-						{language}
+						language={pageLanguageOf(language)}
 						rate={0}
 						asText={settings.asText}
 						size={undefined}
@@ -150,10 +152,10 @@
 			</div>
 		{/if}
 		<Card topic={isRevealed ? step.title : ''}>
-			<h1 lang={language}><PollQuestion {step} {question} /></h1>
+			<h1 {...textAttributes(language)}><PollQuestion {step} {question} /></h1>
 			<PollChoices {slide} {isRevealed} rounds={isRevealed ? rounds : []} />
 			<p class="below" class:again={phase === POLL.second} role="status">
-				{#if isRevealed}<span lang={language}>{@html printedAnswer(question.choices).because}</span>
+				{#if isRevealed}<span {...textAttributes(language)}>{@html printedAnswer(question.choices).because}</span>
 				{:else if isVoting}
 					{#if phase === POLL.second}{sumOf(rounds[0]!) > 0 ? t.split : t.maybeSplit}
 					{:else}{hasWaited && isAwaited ? t.arriving : t.alone}{/if}

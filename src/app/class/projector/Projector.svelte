@@ -3,12 +3,11 @@
 	import { untrack, type Snippet } from 'svelte';
 	import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 	import { isProjectorHash } from '../../routing/projector-address.ts';
-	import { initialLanguage, isTheme } from '../../settings/settings.svelte.ts';
+	import { initialLanguage, isTheme, offeredLanguage } from '../../settings/settings.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { pageTurn, SlideKeys } from '../../ui/dom/clicker.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import { isLanguage } from '../../../core/locale/languages.ts';
-	import { parseStored, storage } from '../../storage/storage.ts';
+	import { isText, parseStored, storage } from '../../storage/storage.ts';
 	import { readAddress, writeAddress } from './address.ts';
 	import Bar from './Bar.svelte';
 	import Card from './Card.svelte';
@@ -37,14 +36,14 @@
 			: Math.max(1, Math.min(innerWidth.current! / LAYOUT.width, innerHeight.current! / LAYOUT.height))
 	);
 	let ownLanguage = $state(initialLanguage());
-	let language = $derived(feed.plan?.language ?? ownLanguage);
+	let language = $derived(offeredLanguage(feed.plan?.language ?? ownLanguage));
 
 	projection.follow(readAddress(location.hash));
 	$effect(() => listenToTeacher((address) => projection.follow(address)));
 	$effect(keepPlace);
 	$effect(() => void (document.title = `${t.title} · Swarmlab`));
 	$effect(() => {
-		if (language !== settings.language) untrack(() => void app.setLanguage(language));
+		if (language !== settings.lessonLanguage) untrack(() => void app.setLanguage(language));
 	});
 
 	function keepPlace(): void {
@@ -60,7 +59,7 @@
 	/** Follows the language and the theme of the teacher's other window. */
 	function onstorage({ key, newValue }: StorageEvent): void {
 		const name = storage.keyOf(key ?? '');
-		if (name === 'language') ownLanguage = parseStored(newValue ?? '', isLanguage) ?? ownLanguage;
+		if (name === 'language') ownLanguage = offeredLanguage(parseStored(newValue ?? '', isText) ?? ownLanguage);
 		if (name === 'theme') settings.setTheme(parseStored(newValue ?? '', isTheme) ?? 'system');
 	}
 
@@ -109,7 +108,7 @@
 		{#if projection.interruption}
 			{@render children()}
 		{:else if projection.isReady}
-			{#key `${part.id} ${slide.id} ${settings.language}`}
+			{#key `${part.id} ${slide.id} ${settings.lessonLanguage}`}
 				{#if slide.kind === 'title'}
 					<TitleSlide {part} />
 				{:else if slide.kind === 'watch'}

@@ -1,5 +1,6 @@
 <!-- @component The first slide of a part: the join code, an activity's title, or the homework. -->
 <script lang="ts">
+	import { inLanguage } from '../../../core/locale/languages.ts';
 	import { assignmentOf, writePlan } from '../../../classroom/class-plan.ts';
 	import { isLocalAddress, linkForHome } from '../../../classroom/homework-link.ts';
 	import { FREE_PLAY } from '../../../classroom/live-protocol.ts';
@@ -36,7 +37,8 @@
 		return () => (feed.activity = undefined);
 	});
 
-	const titleOf = (id: string): string => lessons.find((one) => one.id === id)?.title[settings.language] ?? id;
+	const titleOf = (id: string): string =>
+		inLanguage(lessons.find((one) => one.id === id)?.title ?? { en: id }, settings.lessonLanguage);
 </script>
 
 <Card topic={minutes > 0 ? settings.t.top.minutes(minutes) : ''}>

@@ -1,5 +1,6 @@
 import { createContext, untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
+import { inLanguage } from '../../../core/locale/languages.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { ProjectorTexts } from '../../../languages/en/class/projector.ts';
 import type { ReadyPlan } from '../../catalog/ready-plan.ts';
@@ -26,12 +27,12 @@ export class Projection {
 	/** The lessons by "ID/language". Null marks one that couldn't be loaded. */
 	private readonly loaded = new SvelteMap<string, Lesson | null>();
 	private readonly parts = $derived.by(() => {
-		const titles = new Map(lessons.map(({ id, title }) => [id, title[this.app.settings.language]]));
+		const titles = new Map(lessons.map(({ id, title }) => [id, inLanguage(title, this.app.settings.lessonLanguage)]));
 		return partsOf(this.feed.plan, this.ready, titles, this.preview !== undefined);
 	});
 	readonly show = new Slideshow({
 		parts: () => this.parts,
-		lesson: (id) => this.loaded.get(`${id}/${this.app.settings.language}`)
+		lesson: (id) => this.loaded.get(`${id}/${this.app.settings.lessonLanguage}`)
 	});
 
 	constructor(private readonly app: AppState) {
@@ -92,7 +93,7 @@ export class Projection {
 		const { part, slide, slides } = this.show;
 		const following = this.parts[this.parts.indexOf(part) + 1];
 		const lesson =
-			following?.kind === 'activity' && this.loaded.get(`${following.lesson}/${this.app.settings.language}`);
+			following?.kind === 'activity' && this.loaded.get(`${following.lesson}/${this.app.settings.lessonLanguage}`);
 		const later = [
 			...slides.slice(slides.findIndex(({ id }) => id === slide.id) + 1),
 			...(lesson ? slidesOf(following, lesson) : [])
@@ -107,9 +108,9 @@ export class Projection {
 		const at = this.parts.indexOf(this.show.part);
 		for (const part of this.parts.slice(Math.max(0, at - 1), at + 2)) {
 			if (part.kind !== 'activity' || !part.lesson) continue;
-			const key = `${part.lesson}/${settings.language}`;
+			const key = `${part.lesson}/${settings.lessonLanguage}`;
 			void course
-				.loadAsWritten(part.lesson, settings.language)
+				.loadAsWritten(part.lesson, settings.lessonLanguage)
 				.catch(() => null)
 				.then((lesson) => this.loaded.set(key, lesson ?? null));
 		}

@@ -1,4 +1,4 @@
-import { byLanguage } from '../../../core/locale/languages.ts';
+import { byLanguage, folderOf } from '../../../core/locale/languages.ts';
 import type { ProjectorTexts } from '../../../languages/en/class/projector.ts';
 
 const FILES = import.meta.glob<ProjectorTexts>('../../../languages/*/class/projector.ts', {
@@ -6,4 +6,6 @@ const FILES = import.meta.glob<ProjectorTexts>('../../../languages/*/class/proje
 	import: 'projector'
 });
 
-export const PROJECTOR_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/class/projector.ts`]!);
+export const PROJECTOR_TEXTS = byLanguage(
+	(language) => FILES[`../../../languages/${folderOf(language, 'class/projector.ts')}/class/projector.ts`]!
+);

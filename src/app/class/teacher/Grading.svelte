@@ -26,7 +26,8 @@
 			return result && isWorthRetrying(result);
 		})
 	);
-	const loadLesson = (id: string): Promise<Lesson> => entries.find((entry) => entry.id === id)!.load(settings.language);
+	const loadLesson = (id: string): Promise<Lesson> =>
+		entries.find((entry) => entry.id === id)!.load(settings.lessonLanguage);
 	$effect(() => {
 		const wanted = replays;
 		untrack(() => roster.replays.schedule(wanted, loadLesson));

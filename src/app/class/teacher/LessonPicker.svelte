@@ -22,9 +22,9 @@
 	let chosen = $derived(value.flatMap((id) => course.find((entry) => entry.id === id) ?? []));
 	let chapters = $derived(groups(course, ({ chapter }) => chapter?.id ?? ''));
 
-	const titleOf = ({ languages }: CourseEntry): string => headOf({ languages }, settings.language).title;
+	const titleOf = ({ languages }: CourseEntry): string => headOf({ languages }, settings.lessonLanguage).title;
 
-	const minutesOf = ({ languages }: CourseEntry): number => headOf({ languages }, settings.language).minutes;
+	const minutesOf = ({ languages }: CourseEntry): number => headOf({ languages }, settings.lessonLanguage).minutes;
 	const sizeOf = (entries: readonly CourseEntry[]): string =>
 		settings.t.home.size(entries.length, sum(entries, minutesOf));
 	const isChosen = ({ id }: CourseEntry): boolean => value.includes(id);

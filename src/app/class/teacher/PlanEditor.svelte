@@ -2,7 +2,9 @@
 	@component A form that builds a class link from a class name, an ordered list of lessons, a language and a text size.
 -->
 <script lang="ts">
-	import { LANGUAGE_INFO, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
+	import type { LanguageTag } from '../../../core/locale/languages.ts';
+	import { SITE_LANGUAGES } from '../../catalog/site-index.ts';
+	import { nameOf } from '../../../core/locale/language-tags.ts';
 	import type { CourseEntry } from '../../catalog/site-index.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import ClassLink from '../links/ClassLink.svelte';
@@ -22,10 +24,10 @@
 	let link = $derived(liveClass ? writePlan(plan) : writeClassLink(plan));
 	let languages = $derived([
 		{ value: '' as const, text: t.anyLanguage },
-		...LANGUAGES.map((value) => ({ value, text: LANGUAGE_INFO[value].name, lang: value }))
+		...SITE_LANGUAGES.map((value) => ({ value, text: nameOf(value), lang: value }))
 	]);
 
-	function setLanguage(language: Language | ''): void {
+	function setLanguage(language: LanguageTag): void {
 		const { language: _, ...rest } = plan;
 		roster.plan = rest;
 		roster.change(language ? { language } : {});

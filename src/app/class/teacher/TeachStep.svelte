@@ -16,7 +16,7 @@
 	let t = $derived(texts().lead);
 	let words = $derived(settings.t.stepLink);
 	let lesson = $derived(course.find(({ id }) => id === roster.taught.lesson) ?? course[0]);
-	let steps = $derived((lesson && headOf(lesson, settings.language).steps) ?? []);
+	let steps = $derived((lesson && headOf(lesson, settings.lessonLanguage).steps) ?? []);
 	let step = $derived(steps.find(({ id }) => id === roster.taught.step) ?? steps[0]);
 	/** The step ("lesson/step") whose notes the user has chosen to reveal. Learners must confirm this for each step. */
 	let revealedStep = $state('');
@@ -37,7 +37,8 @@
 				value={lesson.id}
 				onchange={({ currentTarget }) => (roster.taught = { lesson: currentTarget.value, step: '' })}
 			>
-				{#each course as entry (entry.id)}<option value={entry.id}>{headOf(entry, settings.language).title}</option
+				{#each course as entry (entry.id)}<option value={entry.id}
+						>{headOf(entry, settings.lessonLanguage).title}</option
 					>{/each}
 			</select>
 		</label>

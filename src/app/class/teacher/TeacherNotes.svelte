@@ -13,7 +13,7 @@
 	let t = $derived(texts().lead);
 	let loading = $derived.by(() => {
 		const entry = course.lessons.find((one) => one.id === id);
-		return entry?.load(settings.language) ?? Promise.reject(new Error(`no lesson ${id}`));
+		return entry?.load(settings.lessonLanguage) ?? Promise.reject(new Error(`no lesson ${id}`));
 	});
 
 	$effect(() => {

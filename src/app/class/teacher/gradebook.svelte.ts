@@ -8,7 +8,7 @@ import { isBeingGraded } from '../../../classroom/table/status.ts';
 import { reportKey } from '../../../classroom/uploads/report-keys.ts';
 import { assignmentKey } from '../../../core/grading/assignment.ts';
 import { isForAssignment } from '../../../core/grading/marks.ts';
-import type { Language } from '../../../core/locale/languages.ts';
+import type { LanguageTag } from '../../../core/locale/languages.ts';
 import { COURSE_TITLES, headOf } from '../../catalog/site-index.ts';
 import { LIVE } from '../live/lazy.ts';
 import { NO_HOMEWORK, roster } from './roster.svelte.ts';
@@ -20,7 +20,7 @@ export class Gradebook {
 	readonly course = $derived(COURSE_TITLES.current?.course ?? []);
 	readonly lessons: readonly ClassLesson[] = $derived.by(() =>
 		this.course.map(({ id, languages }) => {
-			const { title, steps } = headOf({ languages }, this.settings.language);
+			const { title, steps } = headOf({ languages }, this.settings.lessonLanguage);
 			return { id, title, steps };
 		})
 	);
@@ -85,7 +85,7 @@ export class Gradebook {
 	/** True while hand-ins are being loaded or replayed. */
 	readonly isGrading = $derived(roster.replays.progress !== undefined || this.standings.some(isBeingGraded));
 
-	constructor(private readonly settings: { readonly language: Language }) {}
+	constructor(private readonly settings: { readonly lessonLanguage: LanguageTag }) {}
 
 	/** Returns the lessons with these IDs, leaving out any that the site doesn't have. */
 	lessonsWith(ids: readonly string[]): ClassLesson[] {

@@ -1,5 +1,5 @@
 import type { SheetTexts } from '../../../languages/en/cheat-sheet.ts';
-import { byLanguage } from '../../../core/locale/languages.ts';
+import { byLanguage, folderOf } from '../../../core/locale/languages.ts';
 import { loadCheatSheet } from '../../catalog/site-index.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
@@ -9,7 +9,9 @@ export const SHEETS = byLanguage(
 		new Lazy(async () => {
 			const [sheet, { cheatSheet }] = await Promise.all([
 				loadCheatSheet(language),
-				import(`../../../languages/${language}/cheat-sheet.ts`) as Promise<{ cheatSheet: SheetTexts }>
+				import(`../../../languages/${folderOf(language, 'cheat-sheet.ts')}/cheat-sheet.ts`) as Promise<{
+					cheatSheet: SheetTexts;
+				}>
 			]);
 			return { sheet, words: cheatSheet };
 		})

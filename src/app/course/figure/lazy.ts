@@ -1,10 +1,14 @@
 import type { FigureTexts } from '../../../languages/en/figure.ts';
-import { byLanguage } from '../../../core/locale/languages.ts';
+import { byLanguage, folderOf } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const FIGURE_TEXTS = byLanguage(
 	(language) =>
-		new Lazy(async () => ((await import(`../../../languages/${language}/figure.ts`)) as { figure: FigureTexts }).figure)
+		new Lazy(
+			async () =>
+				((await import(`../../../languages/${folderOf(language, 'figure.ts')}/figure.ts`)) as { figure: FigureTexts })
+					.figure
+		)
 );
 /** Lazy module with the diagrams and the worker client. Prerendered figures don't need it until they play. */
 export const LIVE = new Lazy(() => import('./live.ts'));

@@ -4,12 +4,14 @@
 -->
 <script lang="ts">
 	import { tick, untrack, type Snippet } from 'svelte';
+	import { nameOf, textAttributes } from '../../../core/locale/language-tags.ts';
 	import { checksOf, solutionOf, type Block } from '../../../core/lesson/lesson-types.ts';
 	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
+	import { isSingleFile } from '../../routing/remote-lesson.ts';
 	import { closingOf } from '../../catalog/closing.ts';
 	import { lazyModulesFor } from './blocks.ts';
 	import type { EmbedFrame } from './embed-frame.ts';
@@ -210,8 +212,8 @@
 				{lesson}
 				onturn={(index) => void goToStep(index)}
 			/>{/if}
-		{#if lesson.language !== settings.language}<p class="note">
-				<Icon name="question" size={18} />{t.notTranslated}
+		{#if lesson.language !== settings.lessonLanguage && !isSingleFile(lesson.id)}<p class="note">
+				<Icon name="question" size={18} />{t.notTranslated(nameOf(settings.lessonLanguage, settings.language))}
 			</p>{/if}
 		{#if lessonNav.otherEra}<p class="note">
 				<Icon name="question" size={18} />{t.otherEra(lessonNav.otherEra, lesson.era)}
@@ -219,7 +221,7 @@
 		{#if step.challenge && !incident}<p class="challenge">
 				<ProgressCell state="challenge" size={16} />{t.challenge}
 			</p>{/if}
-		<h1 bind:this={heading} tabindex="-1">{step.title}</h1>
+		<h1 bind:this={heading} tabindex="-1" {...textAttributes(lesson.language)}>{step.title}</h1>
 		{#if session.notes.skipped[step.id] && !frame?.isWatched}<p class="note">
 				<Icon name="chevron-right" size={18} />{t.skipped}
 			</p>{/if}

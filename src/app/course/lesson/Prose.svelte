@@ -1,12 +1,14 @@
 <!-- @component Displays a section of lesson text, given as HTML rendered from Markdown. -->
 <script lang="ts">
 	import { tiePunctuation } from '../../../common/tie-punctuation.ts';
+	import { useLessonText } from './lesson-text.ts';
 
 	let { html, small = false }: { html: string; /** True for the smaller font used in notes. */ small?: boolean } =
 		$props();
+	const ownText = useLessonText();
 </script>
 
-<div class="prose" class:small>{@html tiePunctuation(html)}</div>
+<div class="prose" class:small {...ownText()}>{@html tiePunctuation(html)}</div>
 
 <style>
 	.prose {
@@ -15,7 +17,7 @@
 		line-height: 1.62;
 	}
 
-	:global(:lang(zh)) .prose {
+	.prose:lang(zh) {
 		line-height: 1.78;
 	}
 
@@ -32,12 +34,12 @@
 	}
 
 	.prose :global(ul) {
-		padding-left: 1.125rem;
+		padding-inline-start: 1.125rem;
 		list-style: disc;
 	}
 
 	.prose :global(ol) {
-		padding-left: 1.375rem;
+		padding-inline-start: 1.375rem;
 		list-style: decimal;
 	}
 
@@ -83,7 +85,7 @@
 	.prose :global(td) {
 		padding: 0.3125rem 0.5rem 0.3125rem 0;
 		border-bottom: 1px solid var(--line);
-		text-align: left;
+		text-align: start;
 		vertical-align: top;
 	}
 

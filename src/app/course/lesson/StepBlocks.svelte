@@ -22,9 +22,19 @@
 	}
 
 	let { session, open, announcer, canShrink }: Props = $props();
-	const { lessonNav } = useApp();
+	const { lessonNav, settings } = useApp();
 	const { guide } = lessonNav;
 	let { step, since } = $derived(guide);
+
+	/** The blocks that keep the lesson's language. The others are cards of the page, which mark the lesson's words in them. */
+	const ONLY_LESSON_TEXT: readonly Block['type'][] = [
+		'html',
+		'note',
+		'figure',
+		'checklist',
+		'simulation',
+		'experiment'
+	];
 
 	/** The latest run of each command block, at the displayed time. */
 	let runs = $derived(runsOf(step, session.facts.cluster.commands, since, session.notes.clicks));
@@ -69,6 +79,7 @@
 	{#if open.includes(block)}
 		<div
 			class="block"
+			lang={ONLY_LESSON_TEXT.includes(block.type) ? undefined : settings.language}
 			data-block={id}
 			data-ahead={i > guide.lastAction ? '' : undefined}
 			data-next={i === guide.nextAction?.index ? nameOf(block) : undefined}
@@ -94,7 +105,7 @@
 	{#if !block.turn}{@render placedBlock(block, i)}{/if}
 {/each}
 {#each guide.repairs as text (text)}
-	<div class="block" data-next={faultLabel(text)} {@attach appear}>
+	<div class="block" lang={settings.language} data-next={faultLabel(text)} {@attach appear}>
 		<FaultCommand {session} {text} done={undefined} />
 	</div>
 {/each}

@@ -1,4 +1,5 @@
 import type { Component, Snippet } from 'svelte';
+import { pageLanguageOf } from '../../../core/locale/languages.ts';
 import type { Block, BlockOf, Lesson, Step } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import type { Lazy } from '../../ui/loading/lazy.svelte.ts';
@@ -71,7 +72,7 @@ export function componentOf({ type }: Block): BlockComponent<Block['type']> | un
 export const lazyModulesFor = (steps: readonly Step[], language: Lesson['language']): Lazy<object>[] =>
 	steps.flatMap(({ blocks }) =>
 		blocks.flatMap(({ type }): Lazy<object>[] => {
-			if (type === 'fault') return [FAULT_WORDS[language]];
+			if (type === 'fault') return [FAULT_WORDS[pageLanguageOf(language)]];
 			const entry = COMPONENTS[type];
 			return entry && 'getComponent' in entry ? [entry.module] : [];
 		})

@@ -4,11 +4,11 @@
 -->
 <script module lang="ts">
 	import { isComposing } from '../../ui/dom/keyboard.ts';
-	import type { Language } from '../../../core/locale/languages.ts';
+	import type { LanguageTag } from '../../../core/locale/languages.ts';
 	import type { Search as Finder } from './search.ts';
 
 	/** Caches the search index for each language, so that the dialog reopens instantly. */
-	const loaded = new Map<Language, Finder>();
+	const loaded = new Map<LanguageTag, Finder>();
 </script>
 
 <script lang="ts">
@@ -88,18 +88,18 @@
 	});
 
 	async function load(): Promise<void> {
-		const { language } = settings;
+		const { language, lessonLanguage } = settings;
 		try {
 			const optional = course.lessons.filter((lesson) => lesson.optional).map(({ id }) => id);
 			const [index, { sheet, words }, all] = await Promise.all([
-				loadSearchIndex(language),
+				loadSearchIndex(lessonLanguage),
 				SHEETS[language].request(),
 				otherPages(language),
 				ERRORS[language].request()
 			]);
 			others = all;
-			const now = loaded.get(language) ?? new Search(index, optional, entriesOf(sheet, words));
-			loaded.set(language, now);
+			const now = loaded.get(lessonLanguage) ?? new Search(index, optional, entriesOf(sheet, words));
+			loaded.set(lessonLanguage, now);
 			finder = now;
 		} catch (error) {
 			console.error(error);
@@ -111,14 +111,14 @@
 		const { course: entries } = await COURSE_TITLES.request();
 		const incidents = entries.filter(({ difficulty }) => difficulty !== undefined).map(({ id }) => id);
 		debriefs = new Search(
-			await seenDebriefs(incidents, saving.worlds, (id) => course.loadAsWritten(id, settings.language))
+			await seenDebriefs(incidents, saving.worlds, (id) => course.loadAsWritten(id, settings.lessonLanguage))
 		);
 	}
 
 	function titlesOf(place: string): { step: string; lesson: string } | undefined {
 		const [lesson, id] = place.split('/');
 		const languages = course.entries.find((entry) => entry.id === lesson)?.languages;
-		const head = languages && headOf({ languages }, settings.language);
+		const head = languages && headOf({ languages }, settings.lessonLanguage);
 		const step = head?.steps.find((one) => one.id === id);
 		return head && step && { step: step.title, lesson: head.title };
 	}

@@ -1,5 +1,5 @@
 import type { DrillPageTexts } from '../../../languages/en/drill-page.ts';
-import { byLanguage, type Language } from '../../../core/locale/languages.ts';
+import { byLanguage, folderOf, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Route } from '../../routing/route.ts';
 import { stem, splitWords, type Word } from './words.ts';
@@ -15,7 +15,12 @@ export interface OtherPage {
 
 const DRILL_TEXTS = byLanguage(
 	(language) =>
-		new Lazy(() => import(`../../../languages/${language}/drill-page.ts`) as Promise<{ drillPage: DrillPageTexts }>)
+		new Lazy(
+			() =>
+				import(`../../../languages/${folderOf(language, 'drill-page.ts')}/drill-page.ts`) as Promise<{
+					drillPage: DrillPageTexts;
+				}>
+		)
 );
 
 export async function otherPages(language: Language): Promise<OtherPage[]> {

@@ -1,6 +1,7 @@
 <!-- @component A lesson's film with its predictions and its controls. It shows the lesson's title while it's being made. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import { pageLanguageOf } from '../../../core/locale/languages.ts';
 	import Controls from '../../cluster/film/Controls.svelte';
 	import { TERMINAL_ROWS } from '../../cluster/film/film.ts';
 	import Screen from '../../cluster/film/Screen.svelte';
@@ -57,7 +58,7 @@
 	{#if player && !failure}
 		<Screen
 			scene={player.scene}
-			language={lesson.language}
+			language={pageLanguageOf(lesson.language)}
 			rate={player.isPlaying ? player.speed : 0}
 			asText={settings.asText}
 			hasDiagram={only !== 'terminal'}

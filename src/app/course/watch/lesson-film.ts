@@ -1,3 +1,4 @@
+import { pageLanguageOf } from '../../../core/locale/languages.ts';
 import type { Footage, StepFootage } from '../../../core/lesson/film/footage.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
@@ -35,7 +36,7 @@ export function lessonFilm(lesson: Lesson, footage: Footage, translateNote = (li
 function cuedSteps(steps: readonly StepFootage[], studio: Studio): CuedStep[] {
 	const { lesson, narrator } = studio;
 	const resultOf = (story: Story): string =>
-		captionOf(story.result ?? story.moments.at(-1)!.statement, story, narrator, lesson.language);
+		captionOf(story.result ?? story.moments.at(-1)!.statement, story, narrator, pageLanguageOf(lesson.language));
 	const edited = (edit: Edit): CuedStep => ({ ...edit, cues: editedCues(edit, lesson, resultOf) });
 	const filmed = steps.map((footage) => ({ step: lesson.steps[footage.index]!, footage }));
 	const isWritten = filmed.some(({ step }) => step.actionCaptions);
@@ -60,10 +61,11 @@ function withGaps(shots: readonly Shot[], cued: readonly CuedStep[], { lesson, s
 	return shots.map((shot, index) => {
 		const from = pointOf(shot, 'from');
 		const before = shots[index - 1];
-		const later = before?.chapter === shot.chapter && skippedLabel(from.t - pointOf(before, 'to').t, language);
+		const later =
+			before?.chapter === shot.chapter && skippedLabel(from.t - pointOf(before, 'to').t, pageLanguageOf(language));
 		const count = hidden.filter((take) => isBefore(take, from)).length;
 		hidden = hidden.slice(count);
-		const gap = before && count > 0 ? CLUSTER_TEXTS[language].moments.leftOut(count) : later;
+		const gap = before && count > 0 ? CLUSTER_TEXTS[pageLanguageOf(language)].moments.leftOut(count) : later;
 		const labels = [gap, shot.skipped].filter(Boolean);
 		return labels.length > 0 ? { ...shot, skipped: labels.join(' · ') } : shot;
 	});

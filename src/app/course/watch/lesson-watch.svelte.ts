@@ -24,7 +24,7 @@ interface Origin {
 /** Saves the learner's session, and starts the lesson's film at a step. Opens the step as usual if it can't be watched. */
 export async function openWatch(app: AppState, id: string, stepName: string, isWanted: () => boolean): Promise<void> {
 	const { course, lessonNav, lessons, notices, router, saving, settings } = app;
-	const lesson = await course.load(id, settings.language);
+	const lesson = await course.load(id, settings.lessonLanguage);
 	if (!lesson || !isWanted()) return;
 	const { index } = findStep(lesson, stepName);
 	if (!lessons.canWatch(lesson, index)) {

@@ -1,3 +1,4 @@
+import { pageLanguageOf } from '../../../core/locale/languages.ts';
 import type { Footage } from '../../../core/lesson/film/footage.ts';
 import type { StepRange } from '../../../core/lesson/film/film-range.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
@@ -55,15 +56,15 @@ export class Screening {
 	private async cut(): Promise<void> {
 		const { lesson, range } = this;
 		try {
-			const texts = LAZY_CLUSTER_TEXTS[lesson.language].request();
+			const texts = LAZY_CLUSTER_TEXTS[pageLanguageOf(lesson.language)].request();
 			const [footage, translate] = await Promise.all([
 				this.footage ?? useTool('lessonFootage', lesson, range),
-				translatorOfNotes(lesson.language),
+				translatorOfNotes(pageLanguageOf(lesson.language)),
 				texts
 			]);
 			this.footage = footage;
 			const film = lessonFilm(lesson, footage, translate);
-			await loadFilm(film, lesson.language);
+			await loadFilm(film, pageLanguageOf(lesson.language));
 			if (this.isClosed) return;
 			const [before, player] = [this.player, new Player(film)];
 			player.seek(player.reel.startOf(Math.min(this.step - range.first, film.shots.at(-1)!.chapter)));

@@ -1,3 +1,4 @@
+import { pageLanguageOf } from '../../../core/locale/languages.ts';
 import type { Take } from '../../../core/lesson/film/footage.ts';
 import { diagramsOf, type DiagramName, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
@@ -89,7 +90,12 @@ function momentShots({ takes, story }: Cue, end: Point, step: Step, studio: Stud
 	if (!story) return [];
 	const take = takes.find(({ stories }) => stories.includes(story))!;
 	const command = shotCommand(takes.slice(0, takes.indexOf(take) + 1), '', step, studio.translateNote);
-	const shots = storyShots(story, studio.stories.indexOf(story), studio.narrator, studio.lesson.language);
+	const shots = storyShots(
+		story,
+		studio.stories.indexOf(story),
+		studio.narrator,
+		pageLanguageOf(studio.lesson.language)
+	);
 	return story.moments.flatMap(({ at, statement }, index) => {
 		const isTheCommand = statement.is === 'event' && statement.event.type === 'command';
 		// The terminal already shows the command, and a story can begin with what came before it.
@@ -130,7 +136,7 @@ function runningShot(cue: Cue, told: Point | undefined, end: Point, step: Step, 
 		ms: (isTyped ? typingMs(commands[0]!.text) : 0) + afterEnterMs,
 		picture,
 		...(answers && { answers }),
-		...(isFast && { skipped: CLUSTER_TEXTS[lesson.language].moments.spedUp(virtualMs) })
+		...(isFast && { skipped: CLUSTER_TEXTS[pageLanguageOf(lesson.language)].moments.spedUp(virtualMs) })
 	};
 }
 

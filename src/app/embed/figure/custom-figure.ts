@@ -1,7 +1,7 @@
 import { mount } from 'svelte';
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
-import type { Language } from '../../../core/locale/languages.ts';
+import { folderOf, type Language } from '../../../core/locale/languages.ts';
 import { FIGURE_TEXTS } from '../../course/figure/lazy.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { frameUrl } from '../frame-url.ts';
@@ -11,7 +11,10 @@ import { parseCustomFigure, formatErrors, type FigureErrors } from './parse-cust
 
 const language = document.documentElement.lang as Language;
 const TEXTS = new Lazy(
-	() => import(`../../../languages/${language}/figure-frame.ts`) as Promise<{ figureFrame: FigureFrameTexts }>
+	() =>
+		import(`../../../languages/${folderOf(language, 'figure-frame.ts')}/figure-frame.ts`) as Promise<{
+			figureFrame: FigureFrameTexts;
+		}>
 );
 
 /**

@@ -1,5 +1,5 @@
-import { isLanguage, SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
-import { saveValue, loadValue } from '../../storage/storage.ts';
+import { SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
+import { isText, saveValue, loadValue } from '../../storage/storage.ts';
 
 /**
  * Saves a translated page's language when the reader follows a link into the app, unless they already have a
@@ -10,7 +10,7 @@ export function passLanguage(): void {
 	if (lang === SOURCE_LANGUAGE) return;
 	const pass = ({ target }: Event): void => {
 		const leadsOn = target instanceof Element && target.closest('a[href^="./"]:not([hreflang]), [data-sandbox]');
-		if (leadsOn && !loadValue('language', isLanguage)) saveValue('language', lang);
+		if (leadsOn && !loadValue('language', isText)) saveValue('language', lang);
 	};
 	for (const type of ['click', 'auxclick', 'contextmenu']) addEventListener(type, pass, true);
 }

@@ -29,9 +29,9 @@
 	let states = $derived(settings.t.step.state);
 	let saved = $derived(saving.allProgress.all());
 	let last = $derived(lessons.last());
-	let chapters = $derived(overview(course.entries, settings.language, (id) => saved[id], last));
+	let chapters = $derived(overview(course.entries, settings.lessonLanguage, (id) => saved[id], last));
 	let isCoreFinished = $derived(hasFinishedCore(course.entries, (id) => saved[id]));
-	let stages = $derived(stagesOf(chapters, settings.language, settings.t.home.core, isCoreFinished));
+	let stages = $derived(stagesOf(chapters, settings.lessonLanguage, settings.t.home.core, isCoreFinished));
 	let works = $derived(storedWork(course.entries, saved, saving.worlds));
 	let { next, step, isReturning } = $derived(suggestLessons(course.entries, stages, last, works, room.activity));
 	let here = $derived(stageWith(stages, next));
@@ -100,7 +100,7 @@
 {#snippet lesson(row: LessonRow, isIndented: boolean)}
 	<li class:here={row.id === next?.id} class:indented={isIndented}>
 		<span class="name">
-			<a class="title" href={hrefOf(row.id)} title={row.summary}>{row.title}</a>
+			<a class="title" href={hrefOf(row.id)} title={row.summary} lang={row.language}>{row.title}</a>
 			{#if isReadyFor(row)}<small class="ready">{t.ready}</small>
 			{:else if row.difficulty && row.isElective && row.state !== 'done'}
 				{@const { missing, sideTrip } = row.preparation ?? {}}
@@ -200,7 +200,7 @@
 </main>
 
 {#if isGlossaryOpen}
-	{#await loadGlossary(settings.language) then terms}
+	{#await loadGlossary(settings.lessonLanguage) then terms}
 		<Glossary {terms} title={t.glossary} onclose={() => (isGlossaryOpen = false)} />
 	{/await}
 {/if}

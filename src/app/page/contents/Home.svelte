@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import { MediaQuery } from 'svelte/reactivity';
+	import { inLanguage } from '../../../core/locale/languages.ts';
 	import { hasFinishedCore } from '../../catalog/course-route.ts';
 	import { liveClass } from '../../class/live/lazy.ts';
 	import { room } from '../../class/live/room-activity.svelte.ts';
@@ -29,9 +30,9 @@
 	let t = $derived(settings.t.home);
 	let last = $derived(lessons.last());
 	let saved = $derived(saving.allProgress.all());
-	let chapters = $derived(overview(app.course.entries, settings.language, (id) => saved[id], last));
+	let chapters = $derived(overview(app.course.entries, settings.lessonLanguage, (id) => saved[id], last));
 	let isCoreFinished = $derived(hasFinishedCore(app.course.entries, (id) => saved[id]));
-	let stages = $derived(stagesOf(chapters, settings.language, t.core, isCoreFinished));
+	let stages = $derived(stagesOf(chapters, settings.lessonLanguage, t.core, isCoreFinished));
 	let works = $derived(storedWork(app.course.entries, saved, saving.worlds));
 	let { next, step, isReturning, others, following } = $derived(
 		suggestLessons(app.course.entries, stages, last, works, room.activity)
@@ -64,7 +65,7 @@
 <svelte:document onvisibilitychange={() => (now = Date.now())} />
 
 {#snippet essays()}
-	{#each ESSAYS?.[settings.language] ?? [] as { page, title, minutes } (page)}
+	{#each ESSAYS ? inLanguage(ESSAYS, settings.lessonLanguage) : [] as { page, title, minutes } (page)}
 		<p class="essay">{t.ratherRead}<a class="jump" href={page}>{title}</a>{t.essay(minutes)}</p>
 	{/each}
 {/snippet}
@@ -145,9 +146,12 @@
 				<div>
 					<p>{practice.title}</p>
 					<h2 id="home-practice">
-						{headOf(entry, settings.language).steps.find(({ id }) => id === steps[0])?.title}
+						{headOf(entry, settings.lessonLanguage).steps.find(({ id }) => id === steps[0])?.title}
 					</h2>
-					<p>{practice.what[kind](headOf(topic, settings.language).title, steps.length)} {why && practice.why[why]}</p>
+					<p>
+						{practice.what[kind](headOf(topic, settings.lessonLanguage).title, steps.length)}
+						{why && practice.why[why]}
+					</p>
 				</div>
 				<a
 					class="button"

@@ -1,4 +1,4 @@
-import type { Language } from '../../../core/locale/languages.ts';
+import { inLanguage, type LanguageTag } from '../../../core/locale/languages.ts';
 import type { ChapterView, LessonRow } from '../../catalog/overview.ts';
 
 /** A stage of the course, which groups consecutive chapters. */
@@ -29,7 +29,7 @@ export interface StageView {
  */
 export function stagesOf(
 	chapters: readonly ChapterView[],
-	language: Language,
+	language: LanguageTag,
 	core: { title: string; summary: string },
 	hasFinishedCore = false
 ): StageView[] {
@@ -48,7 +48,7 @@ export function stagesOf(
 		const optional = hasCore ? !isCore : (stage?.optional ?? false);
 		return {
 			id,
-			title: stage?.title[language] ?? title,
+			title: stage ? inLanguage(stage.title, language) : title,
 			summary: stage?.summary?.[language] ?? (group.length === 1 ? summary : ''),
 			...(isCore && core),
 			optional,

@@ -14,8 +14,8 @@
 		// Track the open lesson's progress, because it can be saved while the menu is open.
 		void app.saving.progress;
 		const saved = app.saving.allProgress.all();
-		const chapters = overview(course.entries, settings.language, (id) => saved[id], undefined);
-		const all = stagesOf(chapters, settings.language, settings.t.home.core);
+		const chapters = overview(course.entries, settings.lessonLanguage, (id) => saved[id], undefined);
+		const all = stagesOf(chapters, settings.lessonLanguage, settings.t.home.core);
 		if (!all[0]?.isCore) return all;
 		const here = all.find(({ rows }) => rows.some(({ id }) => id === open)) ?? all[0];
 		return here.isCore ? [here] : here.chapters;

@@ -7,7 +7,7 @@
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { homepage } from '../../../../package.json';
 	import { SWARMLAB_VERSION } from '../../../core/world/recording-version.ts';
-	import { LANGUAGE_INFO, LANGUAGES } from '../../../core/locale/languages.ts';
+	import { languageOptions } from '../../settings/language-options.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { openSearch } from '../../course/search/open-search.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
@@ -29,7 +29,7 @@
 	const { settings, workspace, router, lessonNav, sandboxes } = app;
 	let t = $derived(settings.t.top);
 	let page = $derived(router.route.page);
-	let languages = $derived(LANGUAGES.map((value) => ({ value, text: LANGUAGE_INFO[value].short, lang: value })));
+	const languages = languageOptions();
 	let themes = $derived((['system', 'light', 'dark'] as const).map((value) => ({ value, text: t.theme[value] })));
 	let chip = $derived.by(() => {
 		const { session } = app;
@@ -89,7 +89,7 @@
 			<Segmented
 				label={t.language}
 				options={languages}
-				value={settings.language}
+				value={settings.lessonLanguage}
 				onchange={(language) => void app.setLanguage(language)}
 			/>
 		</div>

@@ -1,6 +1,8 @@
 <!-- @component The top bar: logo, page title, search, share, language and the main menu. -->
 <script lang="ts">
-	import { LANGUAGE_INFO, LANGUAGES } from '../../../core/locale/languages.ts';
+	import { inLanguage } from '../../../core/locale/languages.ts';
+	import { SITE_LANGUAGES } from '../../catalog/site-index.ts';
+	import { nameOf } from '../../../core/locale/language-tags.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Logo from '../../ui/icons/Logo.svelte';
 	import { openSearch } from '../../course/search/open-search.ts';
@@ -28,9 +30,10 @@
 		if (page === 'cheat-sheet') return t.cheatSheet;
 		return page === 'start' || page === 'sandbox' ? t.sandbox : (lessonNav.lesson?.title ?? '');
 	});
+	let titleLanguage = $derived(router.route.page === 'lesson' ? lessonNav.lesson?.language : undefined);
 	/** The maximum number of language buttons in the top bar. With more languages, the selector moves into the menu. */
 	const MAX_LANGUAGE_BUTTONS = 2;
-	let others = $derived(LANGUAGES.filter((language) => language !== settings.language));
+	let others = $derived(SITE_LANGUAGES.filter((language) => language !== settings.lessonLanguage));
 	/** True while somebody other than the current learner has yet to enter a name. The menu would open files as that learner. */
 	let isStranger = $derived(visit.answer === 'no' && !visit.isConfirmed);
 	let isTeaching = $derived(isTeachersPage(router.route) || lessonNav.helpRequest !== undefined);
@@ -49,16 +52,19 @@
 		><Logo size={24} />{#if !phone}<span>swarmlab</span>{/if}</a
 	>
 	{#if phone}
-		<strong class="phone-title">{title}</strong>
+		<strong class="phone-title" lang={titleLanguage}>{title}</strong>
 	{:else if router.route.page !== 'home'}
 		<span class="rule" aria-hidden="true"></span>
 		<Popover bind:open={titleOpen} label={t.contents} lazy={MENUS} closesOnChoice>
 			{#snippet trigger(opens)}
 				<button class="title" {@attach opens}>
 					{#if router.route.page === 'lesson' && chapter && !learner && settings.layout !== 'sheet'}
-						<span class="chapter">{chapter[settings.language]}</span><span class="slash" aria-hidden="true">/</span>
+						<span class="chapter">{inLanguage(chapter, settings.lessonLanguage)}</span><span
+							class="slash"
+							aria-hidden="true">/</span
+						>
 					{/if}
-					<strong>{title}</strong>
+					<strong lang={titleLanguage}>{title}</strong>
 					<Icon name="chevron-down" size={14} />
 				</button>
 			{/snippet}
@@ -95,7 +101,7 @@
 			<!-- Keyed by index, so that the button keeps the focus when the language changes. -->
 			{#each others as language, i (i)}
 				<button class="button ghost" lang={language} title={t.language} onclick={() => void app.setLanguage(language)}
-					>{LANGUAGE_INFO[language].name}</button
+					>{nameOf(language)}</button
 				>
 			{/each}
 		{/if}

@@ -1,5 +1,5 @@
 import type { KeysTexts } from '../../../languages/en/keys.ts';
-import { byLanguage } from '../../../core/locale/languages.ts';
+import { byLanguage, folderOf } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../catalog/site-index.ts';
 import { lazyModulesFor } from '../../course/lesson/blocks.ts';
@@ -20,7 +20,10 @@ export const MENUS = new Lazy(() => import('./menus.ts'));
 export const OUTPUT_DIALOG = new Lazy(() => import('./OutputDialog.svelte'));
 export const KEYS_PANEL = new Lazy(() => import('./KeysPanel.svelte'));
 export const KEYS_TEXTS = byLanguage(
-	(language) => new Lazy(() => import(`../../../languages/${language}/keys.ts`) as Promise<{ keys: KeysTexts }>)
+	(language) =>
+		new Lazy(
+			() => import(`../../../languages/${folderOf(language, 'keys.ts')}/keys.ts`) as Promise<{ keys: KeysTexts }>
+		)
 );
 
 export const VIEWS: LazyViews = {

@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import { inLanguage } from '../../../core/locale/languages.ts';
 	import { excerptOf } from '../../../core/drill/output/excerpts.ts';
 	import type { Remark } from '../../../core/drill/output/say-once.ts';
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
@@ -90,7 +91,7 @@
 				<p class="advice">
 					<a
 						href={(isEmbedded ? './' : '') + writeRoute({ page: 'lesson', lesson: lesson.id, step: found.lesson.step })}
-						>{t.lesson(lesson.title[settings.language])}</a
+						>{t.lesson(inLanguage(lesson.title, settings.lessonLanguage))}</a
 					>
 				</p>
 			{/if}

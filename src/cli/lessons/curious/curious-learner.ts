@@ -1,4 +1,5 @@
 // The curious learner of `lesson test --curious` leaves the path in every step, and then only does what the page says.
+import { pageLanguageOf } from '../../../core/locale/languages.ts';
 import { observationHtml } from '../../../common/goal-note.ts';
 import { tryBlame, type Trial, type Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import { doubtsAt, lookAheadKey } from '../../../core/lesson/guide/doubts.ts';
@@ -313,7 +314,7 @@ export class CuriousLearner {
 	/** Returns the note below the open goal. */
 	note(): string {
 		const { say = '', found } = this.check ?? {};
-		const own = say || observationHtml(found, textsIn(this.lesson.language).observations);
+		const own = say || observationHtml(found, textsIn(pageLanguageOf(this.lesson.language)).observations);
 		return htmlToText(this.play.failure?.say ?? own) || 'nothing';
 	}
 

@@ -1,3 +1,4 @@
+import { pageLanguageOf } from '../../../core/locale/languages.ts';
 import { DEFAULT_ERA } from '../../../core/era/era.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
@@ -26,7 +27,7 @@ export function draftOf(
 	seeds: number,
 	warn: Warn
 ): { text: string; lesson: Lesson } {
-	const texts = textsIn(file.language).authoring;
+	const texts = textsIn(pageLanguageOf(file.language)).authoring;
 	const read = (text: string): Lesson => parseLesson(text, file.id, file.language, file.shown, { chapter: '' });
 	const settings = { ...front, minutes: 1, era: DEFAULT_ERA };
 	const found = readCluster(withoutIdleCommands(withOutages(written, warn), texts.post, warn), warn);

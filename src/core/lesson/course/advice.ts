@@ -1,4 +1,5 @@
-import { inLanguage, LANGUAGES, type Language } from '../../locale/languages.ts';
+import { inLanguage, LANGUAGES, type LanguageTag } from '../../locale/languages.ts';
+import { languageTag } from '../../locale/language-tags.ts';
 import { unknownKey, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import { NOTE_KINDS, type NoteKind } from '../lesson-types.ts';
@@ -9,7 +10,7 @@ import { YamlNode } from '../yaml/yaml-node.ts';
 export const ADVICE_FILES = ['../advice.yaml', 'advice.yaml'] as const;
 
 type Kinds = Partial<Record<NoteKind, boolean | undefined>>;
-type Entry = Partial<Record<Language | 'when', string>> & Kinds;
+type Entry = { when?: string | undefined; texts: Record<LanguageTag, string> } & Kinds;
 
 /** Reusable hints for goals' `else` lists, by name. */
 export type Advice = ReadonlyMap<string, Entry>;
@@ -32,16 +33,22 @@ export function parseAdvice(text: string, file: string): Advice {
 	return new Map(
 		root.entries().map(([name, entry]) => {
 			const problem = problemOf(entry.value);
-			return problem ? entry.fail(`\`${name}\`: ${problem}`) : [name, entry.value as Entry];
+			return problem
+				? entry.fail(`\`${name}\`: ${problem}`)
+				: [name, entryOf(entry.value as Record<string, string> & Kinds)];
 		})
 	);
 }
 
+function entryOf({ when, waiting, restart, removes, ...texts }: Record<string, string> & Kinds): Entry {
+	return { when, waiting, restart, removes, texts };
+}
+
 function problemOf(entry: unknown): string | undefined {
-	const noText = `it needs a text for at least one of these keys: ${LANGUAGES.join(', ')}.`;
+	const noText = `it needs a text for at least one language, under a key such as ${LANGUAGES.join(' or ')}.`;
 	if (!isMap(entry)) return noText;
 	for (const [key, value] of Object.entries(entry)) {
-		if (!KEYS.includes(key)) return unknownKey(key, KEYS);
+		if (!KEYS.includes(key) && !languageTag(key)) return unknownKey(key, KEYS);
 		if (NOTE_KINDS.some((kind) => kind === key)) {
 			if (typeof value === 'boolean') continue;
 			return `\`${key}\` must be true or false.`;
@@ -49,22 +56,23 @@ function problemOf(entry: unknown): string | undefined {
 		if (typeof value !== 'string') return `\`${key}\` must be text. Put it in quotes.`;
 		if (value.length > LESSON_LIMITS.advice) return `\`${key}\` is too long. ${describeLimit('advice', 'characters')}`;
 	}
-	return LANGUAGES.some((language) => language in entry) ? undefined : noText;
+	return Object.keys(entry).some(languageTag) ? undefined : noText;
 }
 
 /** Expands a reference such as `{ advice: file-missing, file: compose.yaml }` into the advice's condition and text. */
 export function expandAdvice(
 	{ advice: name, when: ownWhen, ...values }: Record<string, unknown>,
 	advice: Advice,
-	language: Language,
+	language: LanguageTag,
 	fail: (problem: string) => never
 ): { when: unknown; say: string } & Kinds {
 	const entry = advice.get(String(name));
 	if (advice.size === 0)
 		fail(`the advice \`${String(name)}\` needs an advice.yaml, in the lesson's folder or in the one above it.`);
 	if (!entry) return fail(unknownWord(`advice.yaml has no \`${String(name)}\``, String(name), [...advice.keys()]));
+	const { when, waiting, restart, removes, texts } = entry;
 	const placeholders = new Set(
-		Array.from(Object.values(entry).join('\n').matchAll(PLACEHOLDER), ([, placeholder]) => placeholder!)
+		Array.from([when, ...Object.values(texts)].join('\n').matchAll(PLACEHOLDER), ([, placeholder]) => placeholder!)
 	);
 	for (const key of Object.keys(values))
 		if (!placeholders.has(key)) fail(unknownKey(key, ['advice', 'when', ...placeholders]));
@@ -81,7 +89,6 @@ export function expandAdvice(
 			return String(value);
 		});
 	};
-	const { when, waiting, restart, removes, ...texts } = entry;
 	return {
 		when: ownWhen ?? (when && filled(when)),
 		say: filled(inLanguage(texts, language)),

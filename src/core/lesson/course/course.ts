@@ -1,4 +1,4 @@
-import type { Language } from '../../locale/languages.ts';
+import type { LanguageTag } from '../../locale/languages.ts';
 import type { Glossary } from './glossary.ts';
 import { BROWSER_PROBLEM, type LessonDefaults } from '../parse/parse.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
@@ -6,25 +6,25 @@ import { YamlNode } from '../yaml/yaml-node.ts';
 /** A group of chapters in a course. */
 export interface CourseStage {
 	id: string;
-	title: Record<Language, string>;
-	summary?: Record<Language, string>;
+	title: Record<LanguageTag, string>;
+	summary?: Record<LanguageTag, string>;
 	/** True if the stage isn't part of the course's recommended path. */
 	optional: boolean;
 }
 
 /** Credits the source that a chapter is based on. */
 export interface Credit {
-	title: Record<Language, string>;
+	title: Record<LanguageTag, string>;
 	/** The source's bare title, for the start page's list of articles. */
-	name?: Record<Language, string>;
+	name?: Record<LanguageTag, string>;
 	url?: string;
 }
 
 export interface Chapter {
 	id: string;
-	title: Record<Language, string>;
+	title: Record<LanguageTag, string>;
 	/** A short description of the chapter, shown on the start page. */
-	summary?: Record<Language, string>;
+	summary?: Record<LanguageTag, string>;
 	stage?: CourseStage;
 	source?: Credit;
 	lessons: string[];

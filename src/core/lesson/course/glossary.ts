@@ -1,8 +1,9 @@
-import { inLanguage, LANGUAGES, type Language } from '../../locale/languages.ts';
+import { inLanguage, isLanguage, LANGUAGES, type LanguageTag } from '../../locale/languages.ts';
+import { languageTag } from '../../locale/language-tags.ts';
 import type { Term } from '../lesson-types.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
 
-type Entry = Partial<Record<Language, { name: string; text: string }>>;
+type Entry = Partial<Record<LanguageTag, { name: string; text: string }>>;
 
 /** The terms, by the ID that lessons use in `term:…` links. */
 export type Glossary = ReadonlyMap<string, Entry>;
@@ -21,11 +22,11 @@ export function parseGlossary(text: string, file: string): Glossary {
 function readTerm(id: string, term: YamlNode): Entry {
 	if (!term.isMap || term.keys().length === 0)
 		term.fail(
-			`the term \`${id}\` needs one of the keys ${LANGUAGES.join(', ')}, or several, each with ${TERM_KEYS.join(' and ')}.`
+			`the term \`${id}\` needs a language as its key, such as ${LANGUAGES.join(' or ')}, or several, each with ${TERM_KEYS.join(' and ')}.`
 		);
-	term.checkKeys(LANGUAGES);
+	term.checkKeys([...new Set([...LANGUAGES, ...term.keys().filter(languageTag)])]);
 	const entry: Entry = {};
-	for (const language of LANGUAGES.filter((one) => term.has(one))) {
+	for (const language of term.keys()) {
 		const texts = term.get(language).checkKeys(TERM_KEYS);
 		const need = (key: string): string => {
 			const { value } = texts.get(key);
@@ -37,10 +38,11 @@ function readTerm(id: string, term: YamlNode): Entry {
 }
 
 /** Looks up a glossary term in the given language. */
-export function termIn(glossary: Glossary, id: string, language: Language): Term | undefined {
+export function termIn(glossary: Glossary, id: string, language: LanguageTag): Term | undefined {
 	const entry = glossary.get(id);
 	if (!entry) return undefined;
-	const other = LANGUAGES.find((candidate) => candidate !== language)!;
 	const { name, text } = inLanguage(entry, language);
-	return { id, name, text, other: entry[other]?.name ?? '' };
+	// Without a translation, the term is already in English.
+	const other = language in entry || isLanguage(language) ? LANGUAGES.find((one) => one !== language) : undefined;
+	return { id, name, text, other: (other && entry[other]?.name) ?? '' };
 }

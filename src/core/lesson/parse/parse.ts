@@ -1,4 +1,4 @@
-import type { Language } from '../../locale/languages.ts';
+import type { LanguageTag } from '../../locale/languages.ts';
 import { DEFAULT_ERA, type EraId } from '../../era/era.ts';
 import { hasEra, unknownEraMessage } from '../../era/eras.ts';
 import { expandAdvice, type Advice } from '../course/advice.ts';
@@ -68,7 +68,7 @@ const FRONT_KEYS = [
 export function parseLesson(
 	text: string,
 	id: string,
-	language: Language,
+	language: LanguageTag,
 	file: string,
 	defaults: LessonDefaults,
 	glossary: Glossary = new Map(),
@@ -96,7 +96,7 @@ export function splitLesson(text: string, mistakes: Mistakes): SplitLesson {
 export function buildLesson(
 	{ front, lineOf, body, bodyLine, parts }: SplitLesson,
 	id: string,
-	language: Language,
+	language: LanguageTag,
 	mistakes: Mistakes,
 	defaults: LessonDefaults,
 	glossary: Glossary

@@ -1,4 +1,5 @@
-import { LANGUAGES, type Language } from '../../locale/languages.ts';
+import { LANGUAGES, type LanguageTag } from '../../locale/languages.ts';
+import { languageTag } from '../../locale/language-tags.ts';
 import { splitFrontMatter } from '../parse/front-matter.ts';
 import type { Glossary } from '../course/glossary.ts';
 import { unknownWord, type LessonError } from '../lesson-error.ts';
@@ -12,7 +13,7 @@ const KEYS: readonly string[] = ['original', 'title', 'summary'];
 
 export interface LessonText {
 	text: string;
-	language: Language;
+	language: LanguageTag;
 	/** Path to show in messages. */
 	file: string;
 }
@@ -21,21 +22,19 @@ export interface LessonText {
  * Returns the language of a translation's original, or undefined if the file isn't a translation.
  * @throws LessonError if the `original` setting is invalid
  */
-export function originalOf({ text, language, file }: LessonText): Language | undefined {
+export function originalOf({ text, language, file }: LessonText): LanguageTag | undefined {
 	const { original } = splitFrontMatter(text, file).front;
 	if (original === undefined) return undefined;
-	const others = LANGUAGES.filter((one) => one !== language);
-	return (
-		others.find((one) => original === `${one}.md`) ??
-		new Mistakes(file).fail(
-			splitFrontMatter(text, file).lineOf('original'),
-			`\`original\` must name this lesson's file in another language. Allowed: ${others.map((one) => `${one}.md`).join(', ')}.`
-		)
+	const other = typeof original === 'string' && original.endsWith('.md') && languageTag(original.slice(0, -3));
+	if (other && other !== language) return other;
+	return new Mistakes(file).fail(
+		splitFrontMatter(text, file).lineOf('original'),
+		`\`original\` must name this lesson's file in another language, such as ${LANGUAGES.find((one) => one !== language)}.md.`
 	);
 }
 
 /** Throws the error for a translation whose original file doesn't exist. */
-export function missingOriginal({ text, file }: LessonText, original: Language): never {
+export function missingOriginal({ text, file }: LessonText, original: LanguageTag): never {
 	return new Mistakes(file).fail(
 		splitFrontMatter(text, file).lineOf('original'),
 		`this translation takes its commands and goals from ${original}.md, but there's no such file next to it.`

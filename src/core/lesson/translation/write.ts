@@ -1,4 +1,4 @@
-import type { Language } from '../../locale/languages.ts';
+import type { LanguageTag } from '../../locale/languages.ts';
 import { Mistakes } from '../parse/mistakes.ts';
 import { splitLesson } from '../parse/parse.ts';
 import type { Part } from '../parse/split-markdown.ts';
@@ -14,7 +14,7 @@ const SHOWN = ['console', 'fault', 'file', 'text'];
  * @param original the source of a valid lesson in `language`
  * @param complete the version of the lesson to take the text from
  */
-export function writeTranslation(original: string, language: Language, complete = original): string {
+export function writeTranslation(original: string, language: LanguageTag, complete = original): string {
 	const { front, parts } = splitLesson(complete, new Mistakes(''));
 	const checksums = sectionsOf(splitLesson(original, new Mistakes('')).parts).map(checksumOf);
 	const head = ['title', 'summary'].map((key) => `${key}: ${scalar(String(front[key]))}`);

@@ -190,7 +190,7 @@ export const lesson = {
 		playYes: 'Run the solution',
 		jumpNo: 'Cancel',
 		list: 'All steps',
-		notTranslated: "This lesson hasn't been translated into English yet."
+		notTranslated: (language: string) => `This lesson hasn't been translated into ${language} yet.`
 	},
 	hint: {
 		title: (n: number): string => `Hint ${n}`,

@@ -9,7 +9,7 @@ import type { Take } from '../../../../src/core/lesson/film/footage.ts';
 import { isOptional } from '../../../../src/core/lesson/guide/learner-actions.ts';
 import { predictionsOf, type Lesson, type Step } from '../../../../src/core/lesson/lesson-types.ts';
 import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
-import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
+import { COMPLETE_LANGUAGES } from '../../../../src/core/locale/languages.ts';
 import { loadLanguages } from '../../../../src/languages/all.ts';
 import { chosen } from '../../../lessons/chosen.ts';
 import { COURSE, courseLesson } from '../../../lessons/course.ts';
@@ -47,7 +47,7 @@ it.each(ids)('the film of %s is short and lively, runs forwards, and shows what 
 	const footage = footageOf(lessonOf(id));
 	const isWritten = isWrittenFor(id);
 	expect(footage.steps.filter(({ isDone }) => !isDone).map(({ index }) => index)).toEqual([]);
-	for (const language of LANGUAGES) {
+	for (const language of COMPLETE_LANGUAGES) {
 		const lesson = lessonOf(id, language);
 		const film = lessonFilm(lesson, footage);
 		const reel = new Reel(film);

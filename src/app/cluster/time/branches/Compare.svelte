@@ -2,6 +2,7 @@
 	@component A dialog that shows the tree of a session's history branches, and compares two branches side by side.
 -->
 <script lang="ts">
+	import { folderOf } from '../../../../core/locale/languages.ts';
 	import { isComposing } from '../../../ui/dom/keyboard.ts';
 	import type { BranchTexts } from '../../../../languages/en/branches.ts';
 	import { getAbortSignal, untrack } from 'svelte';
@@ -25,7 +26,7 @@
 		eager: true,
 		import: 'branches'
 	});
-	let t = $derived(TEXTS[`../../../../languages/${settings.language}/branches.ts`]!);
+	let t = $derived(TEXTS[`../../../../languages/${folderOf(settings.language, 'branches.ts')}/branches.ts`]!);
 	let time = $derived(session.time);
 	let dialog: HTMLDialogElement;
 

@@ -7,8 +7,10 @@
 	import type { BlockProps } from '../blocks.ts';
 	import { FOLDER_DIALOG } from './lazy-folder.ts';
 	import { FILE_TEXTS } from './texts.ts';
+	import { useLessonText } from '../lesson-text.ts';
 
 	let { session, block }: BlockProps<'download'> = $props();
+	const ownText = useLessonText();
 	const { settings } = useApp();
 	let t = $derived(FILE_TEXTS[settings.language].checklist);
 
@@ -23,7 +25,7 @@
 	<button class="button" aria-haspopup="dialog" disabled={session.phase !== 'live'} onclick={save}
 		><Icon name="save" />{t.folder}</button
 	>
-	<div class="prose small">{@html block.html}</div>
+	<div class="prose small" {...ownText()}>{@html block.html}</div>
 </div>
 
 <style>

@@ -39,7 +39,7 @@
 	let following = $derived.by(() => {
 		if (isEmbedded || lessonNav.isPractice || !lessonNav.isSimulated) return undefined;
 		const entry = app.course.entries.find(({ id }) => id === followingLesson(app)?.id);
-		return entry && headOf(entry, settings.language);
+		return entry && headOf(entry, settings.lessonLanguage);
 	});
 	let missed = $derived(
 		missedPredictions(
@@ -136,7 +136,7 @@
 					<p class="incident">
 						{place ? t.hasSolved : t.canSolve}
 						<a href={writeRoute({ page: 'lesson', lesson: incident.entry.id, step: place })}
-							>{headOf(incident.entry, settings.language).title}</a
+							>{headOf(incident.entry, settings.lessonLanguage).title}</a
 						>
 					</p>
 				{/if}

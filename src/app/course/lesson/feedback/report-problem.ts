@@ -1,6 +1,7 @@
 import { mount, unmount } from 'svelte';
+import { folderOf } from '../../../../core/locale/languages.ts';
 import { SWARMLAB_VERSION } from '../../../../core/world/recording-version.ts';
-import { feedback as english, type FeedbackTexts } from '../../../../languages/en/feedback.ts';
+import type { FeedbackTexts } from '../../../../languages/en/feedback.ts';
 import { sourcesOf, suppliesOf } from '../../../cluster/pictures/mask/sources.ts';
 import { writeRoute } from '../../../routing/route.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
@@ -17,7 +18,7 @@ const TEXTS = import.meta.glob<FeedbackTexts>('../../../../languages/*/feedback.
 
 /** Opens the dialog that shows a report about the current step, and links to it as a new issue. */
 export async function reportProblem({ settings, lessonNav }: AppState, session: Session): Promise<void> {
-	const t = TEXTS[`../../../../languages/${settings.language}/feedback.ts`] ?? english;
+	const t = TEXTS[`../../../../languages/${folderOf(settings.language, 'feedback.ts')}/feedback.ts`]!;
 	const lesson = lessonNav.lesson!;
 	const repository = lesson.repository!.url;
 	const { step } = lessonNav.guide;

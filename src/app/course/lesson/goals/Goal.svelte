@@ -5,6 +5,7 @@
 	import ProgressCell from '../../../ui/icons/ProgressCell.svelte';
 	import { useApp } from '../../../state/app-state.svelte.ts';
 	import GoalNote from './GoalNote.svelte';
+	import { useLessonText } from '../lesson-text.ts';
 
 	interface Props {
 		/** The goal's text, as inline HTML. */
@@ -17,6 +18,7 @@
 	}
 
 	let { goal, check, isReached, say = '', hidden }: Props = $props();
+	const ownText = useLessonText();
 	const { settings } = useApp();
 	let t = $derived(settings.t.goals);
 	let progress = $derived(check?.hasMoved && !check.passed ? check.progress : undefined);
@@ -28,7 +30,7 @@
 <li {hidden} data-reached={isReached ? '' : undefined}>
 	<span class="cell"><ProgressCell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
 	<span class="visually-hidden">{isReached ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
-	<span class="goal">{@html tiePunctuation(goal)}</span>
+	<span class="goal" {...ownText()}>{@html tiePunctuation(goal)}</span>
 	{#if count}
 		<span class="count">{t.progress(count.reached, count.wanted)}</span>
 	{/if}

@@ -11,6 +11,7 @@
 	import { injectionOf } from '../commands/injection.ts';
 	import { FILE_CARDS } from '../lazy.ts';
 	import { isSameCommand } from '../../../../core/lesson/script/same-command.ts';
+	import { useLessonText } from '../lesson-text.ts';
 
 	interface Props {
 		session: Session;
@@ -29,6 +30,7 @@
 	}
 
 	let { session, step, hints, solution, isSecret, since, shown, lines, onmore, online }: Props = $props();
+	const ownText = useLessonText();
 	const { settings, course } = useApp();
 	let t = $derived(settings.t.hint);
 	let commands = $derived(solution?.actions.filter((action) => action.type !== 'wait') ?? []);
@@ -53,7 +55,7 @@
 			<Icon name={pointsAtDiagram(html) ? 'eye' : 'hint'} size={18} />
 			<div>
 				<strong>{pointsAtDiagram(html) ? t.where(i + 1) : t.title(i + 1)}</strong>
-				<div class="text">{@html html}</div>
+				<div class="text" {...ownText()}>{@html html}</div>
 			</div>
 		</div>
 	{/each}

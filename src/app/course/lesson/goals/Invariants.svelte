@@ -5,6 +5,7 @@
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import { STANDING_REQUESTS } from '../lazy.ts';
+	import { useLessonText } from '../lesson-text.ts';
 
 	interface Props {
 		invariants: readonly Invariant[];
@@ -16,6 +17,7 @@
 	}
 
 	let { invariants, states, failed, source }: Props = $props();
+	const ownText = useLessonText();
 	const settings = useSettings();
 	let t = $derived(settings.t.goals.always);
 	let hasRequests = $derived(source.cluster.journeys.recent.length + source.cluster.visitors.size > 0);
@@ -37,8 +39,8 @@
 	{#each invariants as { name, say }, index (name)}
 		{@const status = statusOf(index)}
 		<span data-invariant={status}
-			><b aria-hidden="true">{SIGNS[status]}</b>{@html say}<span class:visually-hidden={status !== 'partly'}
-				>{t[status]}</span
+			><b aria-hidden="true">{SIGNS[status]}</b><span {...ownText()}>{@html say}</span><span
+				class:visually-hidden={status !== 'partly'}>{t[status]}</span
 			></span
 		>
 	{/each}

@@ -1,4 +1,6 @@
 // Words a step's message, for the box of goals, the phone's folded note and screen readers.
+import { pageLanguageOf } from '../../../../core/locale/languages.ts';
+import { directionOf } from '../../../../core/locale/language-tags.ts';
 import { codedHtml, observationHtml } from '../../../../common/goal-note.ts';
 import { isObstacle, type Finding } from '../../../../core/lesson/guide/finding.ts';
 import type { PageTexts } from '../../../../languages/en/page.ts';
@@ -13,8 +15,10 @@ import { cardText, todoText } from './todo-text.ts';
 export function noteHtml(session: Session, { lesson, step, guide }: LessonNavigator): string {
 	if (!lesson || !guide.openGoal) return '';
 	const { goal, check } = guide.openGoal;
-	if (!check.found) return reasonFor(session, lesson, step, goal, check.say);
-	return observationHtml(check.found, OBSERVATION_TEXTS[lesson.language].current?.observations);
+	if (check.found)
+		return observationHtml(check.found, OBSERVATION_TEXTS[pageLanguageOf(lesson.language)].current?.observations);
+	const note = reasonFor(session, lesson, step, goal, check.say);
+	return note && `<span lang="${lesson.language}" dir="${directionOf(lesson.language)}">${note}</span>`;
 }
 
 /** Returns '' for findings that have a component of their own, or need no words. */

@@ -1,11 +1,13 @@
 import type { observations } from '../../../../languages/en/observations.ts';
-import { byLanguage } from '../../../../core/locale/languages.ts';
+import { byLanguage, folderOf } from '../../../../core/locale/languages.ts';
 import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
 
 export const OBSERVATION_TEXTS = byLanguage(
 	(language) =>
 		new Lazy(
 			() =>
-				import(`../../../../languages/${language}/observations.ts`) as Promise<{ observations: typeof observations }>
+				import(`../../../../languages/${folderOf(language, 'observations.ts')}/observations.ts`) as Promise<{
+					observations: typeof observations;
+				}>
 		)
 );

@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import { untrack } from 'svelte';
+	import { inLanguage } from '../../../../core/locale/languages.ts';
 	import { mistakeOf } from '../../../../core/lesson/incident/mistake.ts';
 	import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Input } from '../../../../core/world/recording.ts';
@@ -118,7 +119,7 @@
 		{/each}
 
 		{#if taught && !isEmbedded}
-			<p>{t.learn} <a href="#/lesson/{cause.lesson}">{taught.title[settings.language]}</a></p>
+			<p>{t.learn} <a href="#/lesson/{cause.lesson}">{inLanguage(taught.title, settings.lessonLanguage)}</a></p>
 		{/if}
 		{#if cause.error && !isEmbedded}
 			<p><a href="{errorsPage(settings.language)}#{cause.error}" target="_blank" rel="noopener">{t.errorEntry}</a></p>

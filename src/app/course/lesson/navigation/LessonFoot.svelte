@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import { inLanguage } from '../../../../core/locale/languages.ts';
 	import { pageTurn } from '../../../ui/dom/clicker.ts';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -202,7 +203,7 @@
 	{:else if frame && !next}
 		<span class="onward">{@render frame.onward()}</span>
 	{:else if next ?? (!lessonNav.isPractice && nextLesson)}
-		{@const name = next ? t.next(next.title) : t.nextLesson(nextLesson!.title[settings.language])}
+		{@const name = next ? t.next(next.title) : t.nextLesson(inLanguage(nextLesson!.title, settings.lessonLanguage))}
 		<button
 			class="button next"
 			class:primary={isDue}

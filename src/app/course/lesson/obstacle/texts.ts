@@ -1,8 +1,13 @@
 import type { ObstacleTexts } from '../../../../languages/en/obstacle.ts';
-import { byLanguage } from '../../../../core/locale/languages.ts';
+import { byLanguage, folderOf } from '../../../../core/locale/languages.ts';
 import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
 
 export const OBSTACLE_TEXTS = byLanguage(
 	(language) =>
-		new Lazy(() => import(`../../../../languages/${language}/obstacle.ts`) as Promise<{ obstacle: ObstacleTexts }>)
+		new Lazy(
+			() =>
+				import(`../../../../languages/${folderOf(language, 'obstacle.ts')}/obstacle.ts`) as Promise<{
+					obstacle: ObstacleTexts;
+				}>
+		)
 );

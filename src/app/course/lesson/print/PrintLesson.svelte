@@ -3,6 +3,7 @@
 	and its final diagram. Answers and link URLs are listed at the end.
 -->
 <script lang="ts">
+	import { textAttributes } from '../../../../core/locale/language-tags.ts';
 	import { printedAnswer } from '../../../../core/lesson/questions/printed-answer.ts';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
@@ -65,7 +66,7 @@
 	{@html `<style>${pageMargins(lesson.title)}</style>`}
 </svelte:head>
 
-<article class="paper" lang={lesson.language}>
+<article class="paper" {...textAttributes(lesson.language)}>
 	<header>
 		<Logo size={28} />
 		<h1>{lesson.title}</h1>

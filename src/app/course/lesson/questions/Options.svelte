@@ -3,6 +3,7 @@
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import { answerOfKey } from './answer-keys.ts';
 	import AnswerMark from './AnswerMark.svelte';
+	import { useLessonText } from '../lesson-text.ts';
 
 	interface Props {
 		label: string;
@@ -14,6 +15,7 @@
 	}
 
 	let { label, choices, order, chosen, pick }: Props = $props();
+	const ownText = useLessonText();
 
 	function digit(event: KeyboardEvent): void {
 		const index = answerOfKey(event, choices.length);
@@ -27,7 +29,9 @@
 <div class="options" role="group" aria-label={label} data-answers>
 	{#each order as index, i (index)}
 		<button aria-pressed={chosen === index} onclick={() => pick(index)} onkeydown={digit}>
-			<AnswerMark index={i} isChosen={chosen === index} /><span>{@html tiePunctuation(choices[index]!.html)}</span>
+			<AnswerMark index={i} isChosen={chosen === index} /><span {...ownText()}
+				>{@html tiePunctuation(choices[index]!.html)}</span
+			>
 		</button>
 	{/each}
 </div>

@@ -19,8 +19,10 @@
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
 	import { sideIndexOf } from '../../../../core/view/sides.ts';
 	import { letterOf } from '../../../../core/view/text/networks.ts';
+	import { useLessonText } from '../lesson-text.ts';
 
 	let { session, step, block, onopen }: BlockProps<'predict'> = $props();
+	const ownText = useLessonText();
 	const { settings, lessonNav } = useApp();
 	let { ask, point } = $derived(block);
 	/** The sides of a split have the same letters as in the diagrams. */
@@ -89,7 +91,7 @@
 	{#if !answer && !isRevealed}
 		<section class="ask" aria-label={t.before} data-question>
 			<p class="head"><Icon name="flag" />{t.before}</p>
-			<h2>{@html tiePunctuation(ask)}</h2>
+			<h2 {...ownText()}>{@html tiePunctuation(ask)}</h2>
 			<Options label={t.before} {choices} {order} pick={(choice) => void saveAnswer(choice)} />
 			<p class="pass">
 				{block.point ? t.orPoint : t.notScored}<button class="button ghost small" onclick={() => void saveAnswer(-1)}
@@ -107,23 +109,23 @@
 			aria-label={title}
 			{@attach verdict && whenRead(() => (isRead = true))}
 		>
-			<p class="asked">{@html tiePunctuation(ask)}</p>
+			<p class="asked" {...ownText()}>{@html tiePunctuation(ask)}</p>
 			{#if outcome ?? said}
 				<dl>
 					{#if outcome}
 						<dt>{t.review.happened}</dt>
-						<dd class="outcome">{@html tiePunctuation(outcome.html)}</dd>
+						<dd class="outcome" {...ownText()}>{@html tiePunctuation(outcome.html)}</dd>
 					{/if}
 					{#if said}
 						<dt>{t.review.said}</dt>
 						<dd class="guess">
-							{#if said !== outcome}{@html tiePunctuation(said.html)}{/if}
+							{#if said !== outcome}<span {...ownText()}>{@html tiePunctuation(said.html)}</span>{/if}
 							{#if kind === 'right'}<span class="verdict"><Icon name="check" size={13} />{t.right}</span>{/if}
 						</dd>
 					{/if}
 					{#if outcome?.because || tied.length > 0}
 						<dt class="visually-hidden">{t.review.why}</dt>
-						<dd class="why">
+						<dd class="why" {...ownText()}>
 							{#if tied.length > 0}{@html tiePunctuation(
 									t.tie(tied.map((index) => choices[index]!.html).join(t.or))
 								)}{/if}

@@ -13,8 +13,10 @@
 	import type { BlockProps } from '../blocks.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
+	import { useLessonText } from '../lesson-text.ts';
 
 	let { session, step, block, onopen }: BlockProps<'quiz'> = $props();
+	const ownText = useLessonText();
 	const { settings, saving } = useApp();
 	let t = $derived(settings.t.quiz);
 	let key = $derived(answerKey(step, block));
@@ -42,14 +44,14 @@
 	data-question={choice ? undefined : ''}
 >
 	<p class="head"><Icon name="question" />{t.title}</p>
-	<h2>{@html tiePunctuation(block.ask)}</h2>
+	<h2 {...ownText()}>{@html tiePunctuation(block.ask)}</h2>
 	<Options label={t.title} choices={block.choices} {order} {chosen} {pick} />
 	<div aria-live="polite" bind:this={reply}>
 		{#if choice}
 			<p class="reason" {@attach choice.right && whenRead(() => (isRead = true))}>
 				{#if choice.right}<strong class="right"><Icon name="check" size={14} />{t.right}</strong>
 				{:else}<strong>{t.other}</strong>{/if}
-				{@html tiePunctuation(choice.because)}
+				<span {...ownText()}>{@html tiePunctuation(choice.because)}</span>
 				{#if !choice.right}{t.again}{/if}
 			</p>
 		{/if}

@@ -1,12 +1,17 @@
 import { reportHtml } from '../../../../common/test-report.ts';
 import type { ReportTexts, TestReport } from '../../../../core/lesson/report/test-report.ts';
-import { byLanguage, type Language } from '../../../../core/locale/languages.ts';
+import { byLanguage, folderOf, type Language } from '../../../../core/locale/languages.ts';
 import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
 import { OBSERVATION_TEXTS } from '../goals/texts.ts';
 
 const REPORT_TEXTS = byLanguage(
 	(language) =>
-		new Lazy(() => import(`../../../../languages/${language}/test-report.ts`) as Promise<{ testReport: ReportTexts }>)
+		new Lazy(
+			() =>
+				import(`../../../../languages/${folderOf(language, 'test-report.ts')}/test-report.ts`) as Promise<{
+					testReport: ReportTexts;
+				}>
+		)
 );
 
 /** Returns what a failed test did and saw, and then the lesson's note, as HTML. The first call loads the texts. */

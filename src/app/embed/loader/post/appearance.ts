@@ -1,5 +1,5 @@
 import type { PostButtonTexts } from '../../../../languages/en/post-buttons.ts';
-import { preferredLanguage, type Language } from '../../../../core/locale/languages.ts';
+import { folderOf, preferredLanguage, type Language } from '../../../../core/locale/languages.ts';
 import { OVERRIDES } from '../styles.ts';
 import { themeAt } from '../host-page.ts';
 
@@ -33,7 +33,7 @@ export function appearanceOf(source: Element, text: Element, written: string): A
 	const style = getComputedStyle(source.shadowRoot ? source : text);
 	return {
 		language,
-		texts: TEXTS[`../../../../languages/${language}/post-buttons.ts`]!,
+		texts: TEXTS[`../../../../languages/${folderOf(language, 'post-buttons.ts')}/post-buttons.ts`]!,
 		theme: theme === 'light' || theme === 'dark' ? theme : themeAt(text),
 		properties: OVERRIDES.map((name) => [`--swarm-${name}`, style.getPropertyValue(`--swarm-${name}`)])
 	};

@@ -1,3 +1,4 @@
+import { folderOf } from '../../../../core/locale/languages.ts';
 import type { postHints } from '../../../../languages/en/post-hints.ts';
 import { elementOf } from '../tree.ts';
 import { applyAppearance, type Appearance } from './appearance.ts';
@@ -27,7 +28,7 @@ export class Notices {
 	): void {
 		const { host, box, find } = this.#widget;
 		const { texts, language } = appearance;
-		const hints = HINTS[`../../../../languages/${language}/post-hints.ts`]!;
+		const hints = HINTS[`../../../../languages/${folderOf(language, 'post-hints.ts')}/post-hints.ts`]!;
 		// Only warn about a post without commands if the source is a <swarm-lab> (which has a shadow root). A <script> may
 		// be included on every page of a site, and a tag on every page of a series.
 		const emptyTag = blocks.length === 0 && (!series || unmatchedSelector) ? source.shadowRoot : null;

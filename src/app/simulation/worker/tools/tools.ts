@@ -20,7 +20,7 @@ import type { Recording } from '../../../../core/world/recording.ts';
 import { drillModule } from '../../../../core/world/swarmlab-program.ts';
 import { World } from '../../../../core/world/world.ts';
 import type { Authoring } from '../../../../languages/en/authoring.ts';
-import type { Language } from '../../../../core/locale/languages.ts';
+import { folderOf, type Language } from '../../../../core/locale/languages.ts';
 import { withRetry } from '../../../ui/loading/retry.ts';
 import type { DrillUpdate, DrillRequest } from './drilling.ts';
 import { continueReplay } from './grading.ts';
@@ -43,7 +43,9 @@ const TOOLS = {
 	},
 	/** Converts a recording to the Markdown draft of a lesson. */
 	async recordedLesson(recording: Recording, language: Language): Promise<string> {
-		const texts: unknown = await withRetry(() => import(`../../../../languages/${language}/authoring.ts`));
+		const texts: unknown = await withRetry(
+			() => import(`../../../../languages/${folderOf(language, 'authoring.ts')}/authoring.ts`)
+		);
 		return recordedLesson(recording, new World(recording), (texts as { authoring: Authoring }).authoring.recorded);
 	},
 	/** Returns the risks that remained when an incident's latest fix passed. Later inputs are ignored. */

@@ -8,7 +8,7 @@ import type { ProjectFolderTexts } from '../../../../core/lesson/export/folder/t
 import { bytesOf } from '../../../../core/sim/utf8.ts';
 import type { Recording } from '../../../../core/world/recording.ts';
 import { World } from '../../../../core/world/world.ts';
-import type { Language } from '../../../../core/locale/languages.ts';
+import { folderOf, type Language } from '../../../../core/locale/languages.ts';
 import { withRetry } from '../../../ui/loading/retry.ts';
 
 const UNIX = 3;
@@ -25,7 +25,9 @@ export async function zippedFolder(
 	language: Language,
 	facts: ProjectFacts
 ): Promise<ZippedFolder> {
-	const texts: unknown = await withRetry(() => import(`../../../../languages/${language}/folder.ts`));
+	const texts: unknown = await withRetry(
+		() => import(`../../../../languages/${folderOf(language, 'folder.ts')}/folder.ts`)
+	);
 	const words = (texts as { folder: ProjectFolderTexts }).folder;
 	const name = recording.lesson.replace(/[^\w-]+/g, '-');
 	const zip: Zippable = {};
