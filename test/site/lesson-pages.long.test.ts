@@ -7,6 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { compressedCopies } from '../../src/build/compressed-copies.ts';
 import { byLanguage, LANGUAGES, preferredLanguage } from '../../src/core/locale/languages.ts';
+import { directionOf } from '../../src/core/locale/language-tags.ts';
 import { lessonPage } from '../../src/site/lesson-page.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';
 import { courseLesson } from '../lessons/course.ts';
@@ -21,13 +22,14 @@ it('gives each lesson a small page with its first step in both languages, but wi
 		const lessons = lessonsOf(id);
 		const page = lessonPage(index, css, lessons, course);
 		expect(gzipSync(page).length, id).toBeLessThan(12_000);
-		for (const { title, steps } of lessons) {
-			expect(page, id).toContain(`<strong>${title}</strong>`);
-			expect(page, id).toContain(`<h1>${steps[0]!.title}</h1>`);
+		for (const { title, steps, language } of lessons) {
+			const own = `lang="${language}" dir="${directionOf(language)}"`;
+			expect(page, id).toContain(`<strong ${own}>${title}</strong>`);
+			expect(page, id).toContain(`<h1 ${own}>${steps[0]!.title}</h1>`);
 			for (const block of steps[0]!.blocks) {
 				if (block.type === 'hint') expect(page, id).not.toContain(block.html);
 				if (block.type !== 'predict') continue;
-				expect(page, id).toContain(`<h2>${block.ask}</h2>`);
+				expect(page, id).toContain(`<h2 ${own}>${block.ask}</h2>`);
 				for (const { html } of block.choices) expect(page, id).not.toContain(`>${html}<`);
 			}
 		}
@@ -49,7 +51,7 @@ it("escapes a lesson's text, and leaves the rest of the page unchanged", () => {
 	expect(page).not.toContain(odd);
 	expect(page).toContain(`<title>${escaped} · Swarmlab</title>`);
 	expect(page).toContain(`<meta property="og:description" content="${escaped}" />`);
-	expect(page).toContain(`<h1>${escaped}</h1>`);
+	expect(page).toContain(`<h1 lang="en" dir="ltr">${escaped}</h1>`);
 	expect(page).toContain(`<code>${escaped}</code>`);
 	const policy = /<meta\s+http-equiv="Content-Security-Policy"[^>]*>/.exec(index)![0];
 	expect(page).toContain(policy);

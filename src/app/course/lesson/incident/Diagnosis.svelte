@@ -3,6 +3,7 @@
 	and isn't scored.
 -->
 <script lang="ts">
+	import { textAttributes } from '../../../../core/locale/language-tags.ts';
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
@@ -29,7 +30,13 @@
 
 <section aria-labelledby="diagnosis" data-question>
 	<h2 id="diagnosis" tabindex="-1" {@attach appear}>{t.ask}</h2>
-	<Options label={t.ask} {choices} order={shownOrder({ choices }, lesson, 'diagnosis')} {pick} />
+	<Options
+		text={textAttributes(lesson.language)}
+		label={t.ask}
+		{choices}
+		order={shownOrder({ choices }, lesson, 'diagnosis')}
+		{pick}
+	/>
 	<p>{t.notScored}<button class="button ghost" onclick={() => pick(-1)}>{t.skip}</button></p>
 </section>
 

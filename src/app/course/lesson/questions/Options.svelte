@@ -3,9 +3,10 @@
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import { answerOfKey } from './answer-keys.ts';
 	import AnswerMark from './AnswerMark.svelte';
-	import { useLessonText } from '../lesson-text.ts';
 
 	interface Props {
+		/** The language and direction of the choices. */
+		text?: { lang: string; dir: 'ltr' | 'rtl' };
 		label: string;
 		choices: readonly { html: string }[];
 		/** The indexes of the choices, from top to bottom. */
@@ -14,8 +15,7 @@
 		pick: (index: number) => void;
 	}
 
-	let { label, choices, order, chosen, pick }: Props = $props();
-	const ownText = useLessonText();
+	let { text, label, choices, order, chosen, pick }: Props = $props();
 
 	function digit(event: KeyboardEvent): void {
 		const index = answerOfKey(event, choices.length);
@@ -29,7 +29,7 @@
 <div class="options" role="group" aria-label={label} data-answers>
 	{#each order as index, i (index)}
 		<button aria-pressed={chosen === index} onclick={() => pick(index)} onkeydown={digit}>
-			<AnswerMark index={i} isChosen={chosen === index} /><span {...ownText()}
+			<AnswerMark index={i} isChosen={chosen === index} /><span {...text}
 				>{@html tiePunctuation(choices[index]!.html)}</span
 			>
 		</button>

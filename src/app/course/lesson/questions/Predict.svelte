@@ -92,7 +92,7 @@
 		<section class="ask" aria-label={t.before} data-question>
 			<p class="head"><Icon name="flag" />{t.before}</p>
 			<h2 {...ownText()}>{@html tiePunctuation(ask)}</h2>
-			<Options label={t.before} {choices} {order} pick={(choice) => void saveAnswer(choice)} />
+			<Options text={ownText()} label={t.before} {choices} {order} pick={(choice) => void saveAnswer(choice)} />
 			<p class="pass">
 				{block.point ? t.orPoint : t.notScored}<button class="button ghost small" onclick={() => void saveAnswer(-1)}
 					>{t.skip}</button

@@ -45,7 +45,7 @@
 >
 	<p class="head"><Icon name="question" />{t.title}</p>
 	<h2 {...ownText()}>{@html tiePunctuation(block.ask)}</h2>
-	<Options label={t.title} choices={block.choices} {order} {chosen} {pick} />
+	<Options text={ownText()} label={t.title} choices={block.choices} {order} {chosen} {pick} />
 	<div aria-live="polite" bind:this={reply}>
 		{#if choice}
 			<p class="reason" {@attach choice.right && whenRead(() => (isRead = true))}>
