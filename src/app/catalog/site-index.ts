@@ -1,12 +1,6 @@
 import type { Chapter } from '../../core/lesson/course/course.ts';
 import type { Lesson, Term } from '../../core/lesson/lesson-types.ts';
-import {
-	inLanguage,
-	LANGUAGES,
-	type Language,
-	type LanguageTag,
-	type Translated
-} from '../../core/locale/languages.ts';
+import { inLanguage, type Language, type LanguageTag, type Translated } from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import { withRetry } from '../ui/loading/retry.ts';
 import type { CheatSheet } from './cheat-sheet.ts';
@@ -100,8 +94,6 @@ export interface CourseEntry {
 
 const text = typeof document === 'undefined' ? undefined : document.getElementById('site-index')?.textContent;
 const index = text ? (JSON.parse(text) as SiteIndex) : undefined;
-
-export const SITE_LANGUAGES: readonly LanguageTag[] = index?.languages ?? LANGUAGES;
 
 export const ESSAYS = index?.essays;
 

@@ -1,4 +1,4 @@
-import { SITE_LANGUAGES } from '../catalog/site-index.ts';
+import { SITE_LANGUAGES } from './site-languages.ts';
 import { remoteLessonHash, isRemoteLesson, parseRemoteLessonHash } from './remote-lesson.ts';
 
 /** A location in the app. Routes are stored in the URL fragment, so that the site works on any static host. */

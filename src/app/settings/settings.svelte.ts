@@ -2,7 +2,7 @@ import { createContext } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import { pageLanguageOf, SOURCE_LANGUAGE, type LanguageTag } from '../../core/locale/languages.ts';
 import { nearestTag } from '../../core/locale/nearest-tag.ts';
-import { SITE_LANGUAGES } from '../catalog/site-index.ts';
+import { SITE_LANGUAGES } from '../routing/site-languages.ts';
 import { classOf, currentLearner } from '../storage/progress/learner.ts';
 import type { ScreenAppearance } from '../xterm/screens.ts';
 import { isText, saveValue, loadValue } from '../storage/storage.ts';

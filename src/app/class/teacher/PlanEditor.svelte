@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import type { LanguageTag } from '../../../core/locale/languages.ts';
-	import { SITE_LANGUAGES } from '../../catalog/site-index.ts';
+	import { SITE_LANGUAGES } from '../../routing/site-languages.ts';
 	import { nameOf } from '../../../core/locale/language-tags.ts';
 	import type { CourseEntry } from '../../catalog/site-index.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';

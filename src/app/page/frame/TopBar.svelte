@@ -1,7 +1,7 @@
 <!-- @component The top bar: logo, page title, search, share, language and the main menu. -->
 <script lang="ts">
 	import { inLanguage } from '../../../core/locale/languages.ts';
-	import { SITE_LANGUAGES } from '../../catalog/site-index.ts';
+	import { SITE_LANGUAGES } from '../../routing/site-languages.ts';
 	import { nameOf } from '../../../core/locale/language-tags.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Logo from '../../ui/icons/Logo.svelte';
