@@ -1,5 +1,5 @@
 import { hasCommand } from '../lesson/script/same-command.ts';
-import { solutionOf, type Lesson, type Step } from '../lesson/lesson-types.ts';
+import { solutionOf, type Lesson } from '../lesson/lesson-types.ts';
 import type { LessonState } from '../lesson/run/runner.ts';
 import type { Input } from '../world/recording.ts';
 
