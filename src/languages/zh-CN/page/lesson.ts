@@ -170,7 +170,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		playYes: '执行参考答案',
 		jumpNo: '取消',
 		list: '所有步骤',
-		notTranslated: (language) => `这节课还没有${language}版，暂时显示其他语言的版本。`
+		notTranslated: (language) => `这节课还没有所选语言（${language}）的版本，暂时显示其他语言的。`
 	},
 	hint: {
 		title: (n) => `提示 ${n}`,
