@@ -62,7 +62,7 @@ try {
 	// Two source files count as docs, because the manual links to them for the page's API and the iframe messages.
 	const isDoc = (name: string): boolean => /\.md$|\/(api\/window-swarmlab|embed\/protocol)\.ts$/.test(name);
 	const docs = names.filter((name) => isDoc(name) && !sources.includes(name));
-	check(`its docs have ${(sizeOf(docs) / 1e6).toFixed(2)} MB, which is less than 0.64`, sizeOf(docs) < 0.57e6);
+	check(`its docs have ${(sizeOf(docs) / 1e6).toFixed(2)} MB, which is less than 0.64`, sizeOf(docs) < 0.64e6);
 	const pictures = sizeOf(names.filter((name) => /swarmlab\/docs\/.*\.(png|gif|webp)$/.test(name)));
 	check(`their pictures have ${(pictures / 1e6).toFixed(2)} MB, which is less than 1.47`, pictures < 1.47e6);
 	const inLib = (name: string): string => join(folder, 'node_modules/swarmlab/lib', name);
