@@ -26,7 +26,7 @@ it("has an example and its translation that pass a lesson's tests", () => {
 		file
 	});
 	const original = { ...example(GUIDE), language: 'en' } as const;
-	const translation = { ...example('docs/lessons/course.md'), language: 'zh-CN' } as const;
+	const translation = { ...example('docs/lessons/translating.md'), language: 'de' } as const;
 	const lessons = [
 		parseLesson(original.text, 'a', 'en', GUIDE, { chapter: '' }),
 		parseTranslation(translation, original, 'a', { chapter: '' }, new Map())
