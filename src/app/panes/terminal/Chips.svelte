@@ -47,7 +47,7 @@
 	</div>
 	<div class="side">
 		<button
-			aria-label={t.signs}
+			aria-label="1:= {t.signs}"
 			aria-pressed={showsSigns}
 			onmousedown={keepFocus}
 			onclick={() => (showsSigns = !showsSigns)}>1:=</button
