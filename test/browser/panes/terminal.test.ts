@@ -213,7 +213,7 @@ it("a phone's input box offers completions and the learner's own commands as edi
 	await press(en.terminal.deleteWord);
 	await holds('');
 	await field.fill('whoa');
-	await press(en.terminal.signs);
+	await press(`1:= ${en.terminal.signs}`);
 	await press('Tab');
 	await holds('whoami ');
 	await press(en.terminal.send);
