@@ -27,7 +27,8 @@ interface Screen {
 	rows: number;
 }
 
-const PHONE: Screen = { width: 390, height: 844, rows: 17 };
+/** The row of chips has the height of two more terminal rows. */
+const PHONE: Screen = { width: 390, height: 844, rows: 15 };
 const LAPTOP: Screen = { width: 1366, height: 768, rows: 14 };
 const SCREENS: readonly Screen[] = [PHONE, LAPTOP, { width: 1440, height: 900, rows: 18 }];
 
