@@ -1,9 +1,8 @@
-import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Course } from '../core/lesson/course/course.ts';
 import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { COURSE } from '../site/built-page.ts';
-import { findLessons, hasLesson, loadCourse } from '../site/find-lessons.ts';
+import { findLessons, hasLesson, isFolder, loadCourse } from '../site/find-lessons.ts';
 import { InputError } from '../site/input-error.ts';
 import { inOrder, type ReadLesson } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
@@ -39,8 +38,6 @@ export function scormContents(names: readonly string[], words: readonly string[]
 	const title = chapter?.title[SOURCE_LANGUAGE] ?? Object.values(chapter?.title ?? {})[0] ?? 'Swarmlab';
 	return { ids, lessons, course, title: ids.length > 1 ? title : undefined };
 }
-
-const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
 /** Resolves a name to lesson folders. If a lesson and a chapter share an ID, `chapter:ID` selects the chapter. */
 function foldersOf(name: string, places: readonly string[]): string[] {

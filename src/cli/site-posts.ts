@@ -1,8 +1,8 @@
 // Chooses what goes into the copy of `swarmlab site --posts`.
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { COURSE } from '../site/built-page.ts';
-import { findLessons, hasLesson } from '../site/find-lessons.ts';
+import { findLessons, hasLesson, isFolder } from '../site/find-lessons.ts';
 import { InputError } from '../site/input-error.ts';
 import type { Embedded } from '../site/post-copy/embedded-files.ts';
 import { embeddedIn } from '../site/post-copy/write-post-copy.ts';
@@ -15,8 +15,6 @@ export interface PostCopyContents extends Embedded {
 }
 
 const POST_FILE = /\.(?:md|markdown|mdx|x?html?)$/i;
-
-const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
 /**
  * Returns what the named posts embed, the named lessons, and what the copy in `out` already has.

@@ -78,6 +78,8 @@ export function fileIn(folder: string, name: string): string | undefined {
 	return found && join(folder, found);
 }
 
+export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
 function namesIn(folder: string): string[] {
 	try {
 		return readdirSync(folder);

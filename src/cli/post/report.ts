@@ -31,7 +31,7 @@ export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	guesses: Suggestion[];
 	unused: Unused[];
 	problems: Problem[];
-	/** The commands that succeed, although the post says that they fail. They change no exit code. */
+	/** Warnings about commands that succeed, although the post says that they fail. A warning doesn't affect the exit code. */
 	warnings: Warning[];
 }
 

@@ -47,7 +47,7 @@ export function slidesOf(part: Part, lesson: Lesson | undefined): Slide[] {
 /** The minutes that a slide takes. A poll has a vote, a talk with a neighbour, a second vote, its case and the answer. */
 const MINUTES: Readonly<Record<Slide['kind'], number>> = { title: 0, watch: 0, poll: 2.5, figure: 0.5, discuss: 1 };
 
-/** Returns how many of a part's minutes are left for its title slide, at which learners work. */
+/** Returns the minutes that learners get to work on their own, while the part's title slide is showing. */
 export const workingMinutes = (minutes: number, slides: readonly Slide[]): number =>
 	Math.floor(slides.reduce((left, { kind, isOnRequest }) => left - (isOnRequest ? 0 : MINUTES[kind]), minutes));
 

@@ -20,7 +20,7 @@ export function paneCycle(app: AppState, hasTerminal: () => boolean): () => void
 	const focusFirst = (selectors: string[]): boolean =>
 		selectors.some((selector) => takesFocus(document.querySelector<HTMLElement>(selector)));
 
-	/** Each pane returns false if this page doesn't have it. */
+	/** One function per pane, which focuses it. It returns false if the page doesn't have that pane. */
 	const panes = [
 		(): boolean => {
 			if (app.router.route.page === 'sandbox' && !document.getElementById('lesson')) return false;

@@ -2,7 +2,7 @@
 <script lang="ts" module>
 	export interface ChipButton {
 		label: string;
-		/** The accessible name, if the label is only a sign. */
+		/** The chip's name for screen readers, if its label is a symbol such as an arrow. */
 		name?: string;
 		/** True for a label that's a sentence, and not something to type. */
 		isOffer?: boolean;

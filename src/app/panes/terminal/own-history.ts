@@ -1,6 +1,6 @@
 import type { CommandView } from '../../../core/view/cluster.ts';
 
-/** How many of the latest commands the phone's history and chips know. */
+/** The maximum number of recent commands that the phone's history and chips use. */
 const KEPT = 100;
 
 /**
