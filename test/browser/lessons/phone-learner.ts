@@ -94,7 +94,10 @@ export class PhoneLearner extends Learner {
 	}
 }
 
-/** Runs in the page. Returns true if the result below a card is in view, or else a description of the problem. */
+/**
+ * Runs in the page. Returns true if the result below a card is in view, or else a description of the problem. If the command
+ * has answered a prediction and both don't fit, the answer has to be in view instead.
+ */
 function seesCardResult(card: Element, node: string): true | string {
 	const output = card.parentElement!.querySelector('.result .output');
 	const lines = window.swarmlab.screen(node).split('\n').slice(0, -1);
@@ -110,7 +113,13 @@ function seesCardResult(card: Element, node: string): true | string {
 	const own = lines.slice(lines.findLastIndex((line) => /^root@\S+ \$ /.test(line)) + 1);
 	if (own.slice(-4).some(isError) && !output.textContent.includes('Error')) return 'the error is left out';
 	const [box, view] = [output.getBoundingClientRect(), card.closest('.scroll')!.getBoundingClientRect()];
-	if (box.top < view.top || box.bottom > view.bottom) return 'the output is out of view';
+	const isInView = ({ top, bottom }: DOMRect): boolean => top >= view.top && bottom <= view.bottom;
+	if (!isInView(box)) {
+		const answer = [...document.querySelectorAll('#lesson [data-fresh] .kept')].at(-1)?.getBoundingClientRect();
+		const margins = 50;
+		const isCrowdedOut = answer && box.bottom - answer.top > view.height - margins && isInView(answer);
+		return isCrowdedOut || 'the output is out of view';
+	}
 	const hidden = [...output.querySelectorAll('th')].find(
 		(th) => /^(NODE|AVAILABILITY|REPLICAS)$/.test(th.textContent) && th.getBoundingClientRect().right > view.right
 	);

@@ -84,6 +84,16 @@ test("the next card isn't named while a task is pending", { tags: 'full' }, () =
 	expect(allowsNextCard(new CuriousLearner(play).finding())).toBe(false);
 });
 
+test('a note leaves room to name the next card, but only for a learner who follows the cards', () => {
+	const [following, straying] = [playAt('swarm-mesh/who'), playAt('swarm-mesh/who')];
+	following.type(solutionOf(following.runner.step).slice(0, 1));
+	const messages = [messageAfter(following), messageAfter(straying, 'mgr1$ docker service create --name web nginx')];
+	expect(messages.map((message) => [message?.kind, allowsNextCard(message)])).toEqual([
+		['note', true],
+		['note', false]
+	]);
+});
+
 test("a reached goal doesn't return to the front while the right command replaces its task", () => {
 	const play = playAt('swarm-mesh/private');
 	play.type([

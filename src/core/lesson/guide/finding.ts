@@ -51,8 +51,8 @@ export type Finding =
 	| { kind: 'test' }
 	/** The open goal is true, and has to stay so until a virtual time. */
 	| { kind: 'countdown'; until: number }
-	/** The open goal's note: the author's, or else the engine's. */
-	| { kind: 'note' }
+	/** The open goal's note: the author's, or else the engine's. With `isOnPath`, the next card is what it asks for. */
+	| { kind: 'note'; isOnPath?: true }
 	/** The learner has been waiting for nothing. `card` and `hint` also say what would help. */
 	| { kind: 'inVain' | 'hint' }
 	| { kind: 'card'; action: Action }
@@ -68,5 +68,7 @@ export const isAboutGoal = (finding: Finding | undefined): boolean =>
 	['countdown', 'note', 'inVain', 'hint', 'card'].includes(finding?.kind ?? '');
 
 /** Returns true if a finding leaves room to name the next card, which would otherwise be a second piece of advice. */
-export const allowsNextCard = (finding: Finding | undefined): boolean =>
-	finding === undefined || !(isObstacle(finding) || isAboutGoal(finding) || finding.kind === 'test');
+export function allowsNextCard(finding: Finding | undefined): boolean {
+	if (finding?.kind === 'note') return finding.isOnPath ?? false;
+	return !(isObstacle(finding) || isAboutGoal(finding) || finding?.kind === 'test');
+}

@@ -112,7 +112,7 @@ const waitingInVain: Rank = (situation) => (isMisled(situation) ? { kind: 'inVai
 const countdown: Rank = ({ open }) =>
 	open?.check.waitsUntil ? { kind: 'countdown', until: open.check.waitsUntil } : undefined;
 
-const pointedNote: Rank = (situation) => (hasNote(situation) && !isPlain(situation) ? { kind: 'note' } : undefined);
+const pointedNote: Rank = (situation) => (hasNote(situation) && !isPlain(situation) ? noteIn(situation) : undefined);
 
 /** A learner who is following the cards has done nothing wrong, so the next card takes the place of what's missing. */
 function cardsBeingFollowed(situation: Situation): Finding | undefined {
@@ -123,11 +123,15 @@ function cardsBeingFollowed(situation: Situation): Finding | undefined {
 	return action && { kind: 'onPath', action };
 }
 
-const plainFact: Rank = (situation) => (hasNote(situation) && isPlain(situation) ? { kind: 'note' } : undefined);
+const plainFact: Rank = (situation) => (hasNote(situation) && isPlain(situation) ? noteIn(situation) : undefined);
 
 const remainingWork: Rank = ({ todo }) => (todo?.kind === 'question' ? undefined : todo);
 
 const completion: Rank = ({ isOver, open }) => (isOver && !open ? { kind: 'done' } : undefined);
+
+/** A note that asks the learner to wait or to restart is never about the next card. */
+const noteIn = ({ open, diagnosis }: Situation): Finding =>
+	!open?.check.noteKind && diagnosis?.isOnPath() ? { kind: 'note', isOnPath: true } : { kind: 'note' };
 
 /** Returns true if the open goal's note promises progress that won't come. */
 const isMisled = ({ open, isInVain = false }: Situation): boolean => isInVain && open?.check.noteKind === 'waiting';
