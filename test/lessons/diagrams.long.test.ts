@@ -21,6 +21,8 @@ const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-12', '1-40')).split('-'
 const tally = { moments: 0, nodes: 0, services: 0, tasks: 0, containers: 0, machines: 0, changing: 0 };
 const shapeOf = (): 'worker' => 'worker';
 const short = (id: string): string => id.slice(0, 12);
+const ENDED = /^(Orphaned|Shutdown|Failed|Rejected|Complete)$/;
+const NOT_DRAWN = 'not drawn';
 
 /** Maps an object's kind and name to its displayed state. */
 type Facts = Map<string, string>;
@@ -75,6 +77,7 @@ function printed(world: World): Facts {
 	const leader = world.view.leader()?.machine;
 	const nodes = leader && ask(world, leader, 'docker node ls');
 	if (leader && nodes) {
+		const members = rowsOf(nodes).map((row) => row['HOSTNAME'] ?? row['NAME']);
 		for (const row of rowsOf(nodes)) {
 			const [id = ''] = row['ID']!.split(' ');
 			const status = row['LEADER'] === 'Yes' ? 'Leader' : row['MANAGER STATUS'];
@@ -97,7 +100,10 @@ function printed(world: World): Facts {
 				const [state] = (task['CURRENT STATE'] ?? task['LAST STATE'] ?? '').split(' ');
 				const error = (task['ERROR'] ?? '').replace(/^"|"$/g, '');
 				if (!('ERROR' in task) && /Failed|Rejected/.test(state!)) continue;
-				facts.set(`task ${short(task['ID']!)}`, [task['NODE'], task['DESIRED STATE'], state, error].join(' ').trim());
+				// A removed node has no row anymore, so its ended tasks must be left out.
+				const isGone = !!task['NODE'] && !members.includes(task['NODE']) && ENDED.test(state!);
+				const text = [task['NODE'], task['DESIRED STATE'], state, error].join(' ').trim();
+				facts.set(`task ${short(task['ID']!)}`, isGone ? NOT_DRAWN : text);
 			}
 		}
 	}
@@ -129,8 +135,9 @@ function problemsOf(world: World, when: string): string[] {
 			continue;
 		}
 		tally[`${key.split(' ')[0] as 'node'}s`]++;
-		if (!after.get(key)?.split(' or ').includes(text))
-			problems.push(`${when}, ${key}: Docker says "${text}", the diagram "${after.get(key)}"`);
+		const shown = after.get(key) ?? NOT_DRAWN;
+		if (!shown.split(' or ').includes(text))
+			problems.push(`${when}, ${key}: Docker says "${text}", the diagram "${shown}"`);
 	}
 	return problems;
 }
