@@ -3,6 +3,7 @@
 	import { startCompletion } from '@codemirror/autocomplete';
 	import { indentLess, indentMore, redo, undo } from '@codemirror/commands';
 	import type { Command } from '@codemirror/view';
+	import { declineFocus } from '../ui/dom/decline-focus.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import type { TextEditor } from './text-editor.ts';
 	import { useEditorTexts } from './texts.ts';
@@ -23,22 +24,19 @@
 	function press(sign: string): void {
 		if (!vimKey || !editor.run(vimKey(sign))) editor.type(sign);
 	}
-
-	/** Keeps the focus in the editor, so that the on-screen keyboard stays open. */
-	const keepFocus = (event: Event): void => event.preventDefault();
 </script>
 
 <div class="keys" role="group" aria-label={t.name}>
 	{#if vimKey}
-		<button type="button" onmousedown={keepFocus} onclick={() => editor.run(vimKey('<Esc>'))}>Esc</button>
+		<button type="button" onmousedown={declineFocus} onclick={() => editor.run(vimKey('<Esc>'))}>Esc</button>
 	{/if}
 	{#each COMMANDS.filter(([name]) => !vimKey || name !== 'suggest') as [name, command, icon] (name)}
-		<button type="button" aria-label={t[name]} onmousedown={keepFocus} onclick={() => editor.run(command)}>
+		<button type="button" aria-label={t[name]} onmousedown={declineFocus} onclick={() => editor.run(command)}>
 			<Icon name={icon} />
 		</button>
 	{/each}
 	{#each SIGNS as sign (sign)}
-		<button type="button" onmousedown={keepFocus} onclick={() => press(sign)}>{sign}</button>
+		<button type="button" onmousedown={declineFocus} onclick={() => press(sign)}>{sign}</button>
 	{/each}
 </div>
 

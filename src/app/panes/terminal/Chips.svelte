@@ -13,7 +13,7 @@
 <script lang="ts">
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { keepFocus } from './extra-keys.ts';
+	import { declineFocus } from '../../ui/dom/decline-focus.ts';
 
 	interface Props {
 		chips: readonly ChipButton[];
@@ -40,7 +40,7 @@
 	<div class="chips" role="group" aria-label={t.chips} data-line={line} bind:this={list}>
 		<!-- The buttons are reused, so that one of them keeps the focus when the words change. -->
 		{#each chips as { label, name, isOffer, press }, i (i)}
-			<button class="word" class:offer={isOffer} aria-label={name} onmousedown={keepFocus} onclick={press}
+			<button class="word" class:offer={isOffer} aria-label={name} onmousedown={declineFocus} onclick={press}
 				><span>{label}</span></button
 			>
 		{/each}
@@ -49,10 +49,10 @@
 		<button
 			aria-label="1:= {t.signs}"
 			aria-pressed={showsSigns}
-			onmousedown={keepFocus}
+			onmousedown={declineFocus}
 			onclick={() => (showsSigns = !showsSigns)}>1:=</button
 		>
-		<button class="delete" aria-label={t.deleteWord} onmousedown={keepFocus} onclick={ondelete}
+		<button class="delete" aria-label={t.deleteWord} onmousedown={declineFocus} onclick={ondelete}
 			><Icon name="backspace" size={20} /></button
 		>
 	</div>

@@ -2,6 +2,7 @@
 	@component Indicates terminal output that's out of view, with a marker on each clipped row and buttons for scrolling.
 -->
 <script lang="ts">
+	import { declineFocus } from '../../ui/dom/decline-focus.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { FONT_SIZE } from '../../xterm/font.ts';
 	import type { ViewportState, ScrollDirection } from '../../xterm/scrolling/viewport-state.ts';
@@ -41,9 +42,6 @@
 		}
 		return undefined;
 	});
-
-	/** Prevents a click from taking the keyboard focus. */
-	const keepFocus = (event: MouseEvent): void => event.preventDefault();
 </script>
 
 <div
@@ -65,17 +63,17 @@
 </div>
 <div class="beyond" style:--used="{sight.used * sight.rowHeight}px">
 	{#if sight.below > 0}
-		<button data-way="down" onmousedown={keepFocus} onclick={() => onscroll('down')}
+		<button data-way="down" onmousedown={declineFocus} onclick={() => onscroll('down')}
 			><span class="cue">{t.below(sight.below)}<Icon name="chevron-down" size={13} /></span></button
 		>
 	{:else if above > 0}
-		<button data-way="up" onmousedown={keepFocus} onclick={() => onscroll('up')}
+		<button data-way="up" onmousedown={declineFocus} onclick={() => onscroll('up')}
 			><span class="cue">{t.above(above)}<span class="turned"><Icon name="chevron-down" size={13} /></span></span
 			></button
 		>
 	{/if}
 	{#if sight.isScrolled}
-		<button data-way="left" title={`${t.left} (Shift+←)`} onmousedown={keepFocus} onclick={() => onscroll('left')}
+		<button data-way="left" title={`${t.left} (Shift+←)`} onmousedown={declineFocus} onclick={() => onscroll('left')}
 			><span class="visually-hidden">{t.left}</span><span class="cue"
 				><Icon name="chevron-left" size={13} />{#if hasKeys && sight.clipped.length === 0}<kbd aria-hidden="true"
 						>Shift+←</kbd
@@ -87,7 +85,7 @@
 		<button
 			data-way="right"
 			title={`${t.right(sight.hidden)} (Shift+→)`}
-			onmousedown={keepFocus}
+			onmousedown={declineFocus}
 			onclick={() => onscroll('right')}
 			><span class="visually-hidden">{t.right(sight.hidden)}</span><span class="cue" aria-hidden="true"
 				>{#if names}<code>{names}</code>{:else}{t.more}{/if}{#if hasKeys}<kbd>Shift+→</kbd>{/if}<Icon

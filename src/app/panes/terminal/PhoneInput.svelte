@@ -2,19 +2,20 @@
 <script lang="ts">
 	import { getAbortSignal, tick, untrack } from 'svelte';
 	import type { Chip } from '../../../core/world/chips.ts';
+	import { declineFocus } from '../../ui/dom/decline-focus.ts';
 	import { isComposing } from '../../ui/dom/keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import { plainQuotes } from '../../xterm/punctuation.ts';
 	import { InputLine } from './input-line.svelte.ts';
 	import Chips, { type ChipButton } from './Chips.svelte';
 	import { neighbourOf, ownCommands } from './own-history.ts';
-	import { DOWN, keepFocus, SIGNS, UP } from './extra-keys.ts';
+	import { DOWN, SIGNS, UP } from './extra-keys.ts';
 	import { tokenOffer } from './token-offer.ts';
 
 	let { session }: { session: Session } = $props();
-	const settings = useSettings();
+	const { settings, lessonNav } = useApp();
 	let t = $derived(settings.t.terminal);
 	let terminals = $derived(session.terminals);
 	let machine = $derived(terminals.shown);
@@ -63,8 +64,8 @@
 		});
 	}
 
-	/** The worker's last answer. It has no words if there's no simulation to ask, as with a real swarm. */
-	let answer = $state.raw<{ line: string; words?: Chip[] }>({ line: '', words: [] });
+	/** The worker's last answer. It has no words on a real swarm, or after a failure. */
+	let answer = $state.raw<{ line: string; words?: Chip[] }>({ line: '', ...(lessonNav.isSimulated && { words: [] }) });
 	/** Changes with whatever the words are made from, but not with every heartbeat. */
 	let clusterStamp = $derived.by(() => {
 		const { cluster } = session.facts;
@@ -72,13 +73,19 @@
 	});
 	$effect(() => {
 		void [clusterStamp, isRunning];
-		if (session.phase !== 'live' || session.stopped || isForProgram) return;
+		if (!lessonNav.isSimulated || session.phase !== 'live' || session.stopped || isForProgram) return;
 		const request = { machine, line: before, earlier: untrack(historyOf) };
 		const signal = getAbortSignal();
-		void session
-			.call('chips', request)
-			.catch(() => undefined)
-			.then((words) => signal.aborted || (answer = { line: request.line, ...(words && { words }) }));
+		const asked = session.call('chips', request).then(
+			(words) => signal.aborted || (answer = { line: request.line, words }),
+			(error: unknown) => {
+				// A failure is reported once, and not again with every key.
+				if (signal.aborted || !answer.words) return;
+				answer = { line: request.line };
+				throw error;
+			}
+		);
+		session.unawaited(asked);
 	});
 
 	let showsSigns = $state(false);
@@ -161,7 +168,7 @@
 <div class="input">
 	<Chips {chips} line={answer.line} bind:showsSigns ondelete={deleteWord} />
 	<div class="line">
-		<button class="button" aria-label={t.earlier} onmousedown={keepFocus} onclick={() => recall(-1)}>↑</button>
+		<button class="button" aria-label={t.earlier} onmousedown={declineFocus} onclick={() => recall(-1)}>↑</button>
 		<div class="field" data-text={line.text}>
 			<textarea
 				rows="1"

@@ -1,7 +1,8 @@
 <!-- @component A tablet's row of the keys that a shell needs and that an on-screen keyboard lacks or hides. -->
 <script lang="ts">
 	import { useSettings } from '../../settings/settings.svelte.ts';
-	import { DOWN, keepFocus, SIGNS, UP } from './extra-keys.ts';
+	import { declineFocus } from '../../ui/dom/decline-focus.ts';
+	import { DOWN, SIGNS, UP } from './extra-keys.ts';
 
 	/** `onkey` gets the characters that the key sends to a terminal. */
 	let { onkey }: { onkey: (sent: string) => void } = $props();
@@ -18,7 +19,7 @@
 
 <div class="keys">
 	{#each keys as { label, name, sent } (label)}
-		<button class="cap" aria-label={name} onmousedown={keepFocus} onclick={() => onkey(sent)}>{label}</button>
+		<button class="cap" aria-label={name} onmousedown={declineFocus} onclick={() => onkey(sent)}>{label}</button>
 	{/each}
 </div>
 

@@ -2,6 +2,3 @@ export const UP = '\x1b[A';
 export const DOWN = '\x1b[B';
 /** The signs that commands need, and that on-screen keyboards hide or replace with full-width ones. */
 export const SIGNS = ['-', '=', '/', ':', ',', "'", '"', '|'];
-
-/** Stops a key's button from taking the focus, which would close the on-screen keyboard. */
-export const keepFocus = (event: MouseEvent): void => event.preventDefault();

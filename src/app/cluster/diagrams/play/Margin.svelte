@@ -5,6 +5,7 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+	import { declineFocus } from '../../../ui/dom/decline-focus.ts';
 	import { ICONS } from '../../../ui/icons/icons.ts';
 	import Labels from '../glyphs/Labels.svelte';
 	import type { Box } from '../layout/boxes.ts';
@@ -56,7 +57,7 @@
 		onpointerenter={() => (hovered = index)}
 		onpointerleave={() => (hovered = -1)}
 		onclick={() => onchoose(index)}
-		onmousedown={(event) => event.preventDefault()}
+		onmousedown={declineFocus}
 		onkeydown={pressKeys(() => void chooseByKey(index))}
 	/>
 {/snippet}
