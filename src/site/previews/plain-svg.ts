@@ -34,7 +34,7 @@ const FONTS: Declarations = {
  */
 export function plainSvg({ html, styles }: Rendered, tokens: string): Picture | undefined {
 	const { document } = parseHTML(`<html><body>${html}</body></html>`);
-	const root = document.querySelector('svg[aria-roledescription]');
+	const root = document.querySelector('svg[data-drawing]');
 	if (!root) return undefined;
 	const cascade = new Map<Element, Declarations>([[root, { ...BODY, color: 'var(--ink)' }]]);
 	const used = new Set([...html.matchAll(/class="([^"]*)"/g)].flatMap(([, names]) => names!.split(' ')));

@@ -80,7 +80,7 @@ describe('the network', () => {
 	it('is cut by sides chosen with the keyboard', { tags: 'full' }, async () => {
 		const page = await raft();
 		// The diagram is a single tab stop, and arrow keys move between its marks.
-		await page.locator('.focus svg[role=toolbar][aria-roledescription]').focus();
+		await page.locator('.focus svg[role=toolbar][data-drawing]').focus();
 		const here = (): Promise<string | null> =>
 			page.evaluate(() => document.activeElement!.getAttribute('data-machine'));
 		for (let i = 0; (await here()) !== 'mgr2'; i++) {

@@ -47,7 +47,7 @@ async function chooseByKeys(
 	rows: readonly string[]
 ): Promise<void> {
 	// The diagram is a single tab stop that remembers its last focused mark. Arrow keys move between marks.
-	await page.locator('.focus svg[role=toolbar][aria-roledescription]').focus();
+	await page.locator('.focus svg[role=toolbar][data-drawing]').focus();
 	for (let i = 0; !(await isFocused(mark)); i++) {
 		expect(i).toBeLessThan(30);
 		await page.keyboard.press(ways[i % ways.length]!);

@@ -6,7 +6,7 @@ import { plainSvg } from '../../../src/site/previews/plain-svg.ts';
 it('applies the cascade, custom properties and both themes to a drawing', () => {
 	const picture = plainSvg(
 		{
-			html: `<div class="peek"><svg aria-roledescription="Replicas" width="20" height="10" style="--service: var(--d1)">
+			html: `<div class="peek"><svg data-drawing width="20" height="10" style="--service: var(--d1)">
 			<desc>One task.</desc><rect class="task" data-mark="task 1" x="1.23456"></rect><g class="ring"></g></svg></div>`,
 			styles: [
 				`.peek .task { fill: color-mix(in srgb, var(--service) 50%, var(--panel)); cursor: pointer }

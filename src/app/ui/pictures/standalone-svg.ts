@@ -59,7 +59,7 @@ function backgroundOf(element: Element | null): string {
 /** Returns an SVG copy of the diagram, and the bounding box of its content. */
 function drawingOf(picture: HTMLElement): { svg: SVGElement; box: DOMRect } {
 	// A prerendered figure has one SVG for each page width, so pick the visible one.
-	const drawing = [...picture.querySelectorAll<SVGSVGElement>('svg[aria-roledescription]')].find(
+	const drawing = [...picture.querySelectorAll<SVGSVGElement>('svg[data-drawing]')].find(
 		(one) => one.getClientRects().length > 0
 	);
 	if (drawing) {

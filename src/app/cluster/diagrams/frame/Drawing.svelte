@@ -46,7 +46,7 @@
 	height={zoom === 1 ? height : Math.floor(height * zoom)}
 	viewBox={zoom === 1 ? undefined : `0 0 ${width} ${height}`}
 	role="graphics-document"
-	aria-roledescription={name}
+	data-drawing
 	aria-label={name}
 	aria-describedby="{uid}-sentence"
 	style:--service={service?.fill}

@@ -49,7 +49,7 @@ function addHighlights(root: Element, pointed: Highlights, keep: (element: Eleme
 function pointedMarks(root: Element, pointed: Highlights): SVGGraphicsElement[] {
 	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark], [data-on]')];
 	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));
-	const diagramOf = (mark: Element): Element | null => mark.closest('svg[aria-roledescription], .page-sized');
+	const diagramOf = (mark: Element): Element | null => mark.closest('svg[data-drawing], .page-sized');
 	const matched = new Set(own.map(diagramOf));
 	// If a diagram doesn't draw the machines themselves, highlight what belongs to them instead.
 	const belongs = (mark: SVGGraphicsElement): boolean =>
