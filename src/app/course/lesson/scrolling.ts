@@ -38,6 +38,12 @@ export function showNew(element: Element): void {
 	bringIntoView(element);
 }
 
+/** Scrolls a prediction's answer into view. As far as there's room, the output that it pushes down stays in view, too. */
+export function showAnswer(answer: Element): void {
+	const isLater = (one: Element): boolean => !!(answer.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_FOLLOWING);
+	[answer, ...shown.filter(isLater)].forEach(bringIntoView);
+}
+
 /** Scrolls the most recently revealed elements back into view. Call this when the scroll area shrinks. */
 export function keepInView(): void {
 	if (pending.length === 0) shown.forEach(bringIntoView);

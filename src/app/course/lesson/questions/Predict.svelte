@@ -12,7 +12,7 @@
 	import DoneLine from '../done/DoneLine.svelte';
 	import { whenRead } from '../done/when-read.ts';
 	import { speech } from '../../../ui/dom/speech.svelte.ts';
-	import { bringIntoView } from '../scrolling.ts';
+	import { showAnswer } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
 	import { judge } from '../../../../core/lesson/questions/judge.ts';
@@ -76,7 +76,7 @@
 				judgedAfter = Math.max(lessonNav.guide.lastAction, ...lessonNav.guide.runs.keys());
 				// The question has shrunk before if its command was undone.
 				onopen?.();
-				bringIntoView(box);
+				showAnswer(box);
 				speech.react([...box.querySelectorAll('.asked, dt, dd, .remark')].map((one) => one.textContent).join('\n'));
 			});
 		isAwaited = !isJudged && answer !== undefined && session.phase === 'live';
