@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { LESSON_FILE } from '../site/find-lessons.ts';
+import { findLessons, LESSON_FILE } from '../site/find-lessons.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
@@ -18,7 +18,7 @@ import { embeddedFiles } from '../site/post-copy/embedded-files.ts';
 import { postFiles } from '../site/post-copy/post-files.ts';
 import { writePostCopy } from '../site/post-copy/write-post-copy.ts';
 import { readLessons } from '../site/read-lessons.ts';
-import { parseRepository, withRepository, type Repository } from '../site/repository.ts';
+import { describeEditing, parseRepository, withRepository, type Repository } from '../site/repository.ts';
 import { writeDrawnSite } from '../site/write-site.ts';
 
 export const SITE_OPTIONS: readonly OptionRow[] = [
@@ -91,6 +91,7 @@ export async function site(argv: readonly string[]): Promise<number> {
 				writePostCopy(out, files);
 				process.stdout.write(howToRunPosts(out, files, contents, url));
 			}
+			sayWhereEditsGo(findLessons(contents.folders).files, repository);
 			if (options.has('serve')) writePostCopy(folder, files);
 		} else await writeLessons(folder, own, options.has('course'), { out, url, repository });
 		if (options.has('pages')) {
@@ -138,6 +139,10 @@ async function writeLessons(
 	const linked = withRepository(lessons, repository);
 	for (const warning of await writeDrawnSite(folder, { lessons: linked, essays, course }, url))
 		process.stderr.write(`Warning: ${warning}\n`);
+	sayWhereEditsGo(
+		lessons.map(({ file }) => file),
+		repository
+	);
 	if (out === undefined) return;
 	cpSync(folder, out, { recursive: true });
 	process.stdout.write(
@@ -147,6 +152,11 @@ async function writeLessons(
 		process.stdout.write(
 			howToEmbed(out, url, own.length > 0 ? lessons[0]!.lesson.id : course.chapters[0]!.lessons[0]!)
 		);
+}
+
+function sayWhereEditsGo(files: readonly { path: string }[], repository: Repository | undefined): void {
+	const paths = files.map(({ path }) => path);
+	if (repository && paths.length > 0) process.stdout.write(describeEditing(paths, repository));
 }
 
 function counted(files: readonly ReadLesson[], noun: string): string {
@@ -206,7 +216,9 @@ function scorm(
 	if (out === undefined) throw new UsageError('where should the package go? Use --out FILE.zip');
 	try {
 		const contents = scormContents(names, words);
-		writeScormPackage({ ...contents, lessons: withRepository(contents.lessons, repository) }, out);
+		// A lesson's file has the solution, which costs points here, so the steps don't offer to edit it.
+		const lessons = withRepository(contents.lessons, repository && { url: repository.url });
+		writeScormPackage({ ...contents, lessons }, out);
 		const { length } = contents.ids;
 		process.stdout.write(`Wrote a SCORM package${length > 1 ? ` with ${length} lessons` : ''} to ${out}.\n`);
 	} catch (error) {

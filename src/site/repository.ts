@@ -7,8 +7,8 @@ import type { ReadLesson } from './lesson-files.ts';
 export interface Repository {
 	/** Its address, such as https://github.com/ada/lessons. */
 	url: string;
-	/** The branch that edits start from, encoded for a URL. */
-	branch: string;
+	/** The branch that edits start from, encoded for a URL. Without it, learners can only report problems. */
+	branch?: string;
 }
 
 /** Any host can be a GitHub Enterprise Server, but these use other addresses for issues and edits. */
@@ -39,6 +39,21 @@ export function repositoryAround(folder: string): string | undefined {
 	return dirname(folder) === folder ? undefined : repositoryAround(dirname(folder));
 }
 
+/** Returns the address that edits a file, or undefined if the file isn't in the repository. */
+function editUrlOf(file: string, { url, branch }: Repository, folder: string): string | undefined {
+	const clone = repositoryAround(realpathSync(folder));
+	const path = realpathSync(file);
+	const inside = relative(clone ?? realpathSync(folder), path);
+	const parts = inside.split(sep);
+	// Installed packages and submodules are in the clone's folder, but GitHub doesn't have their files there.
+	const isOwn =
+		!isAbsolute(inside) &&
+		parts[0] !== '..' &&
+		!parts.includes('node_modules') &&
+		repositoryAround(dirname(path)) === clone;
+	return isOwn && branch !== undefined ? `${url}/edit/${branch}/${encodePath(parts)}` : undefined;
+}
+
 /**
  * Tells each lesson where learners can report a problem. Lessons whose file is in the repository also get the address
  * that edits it.
@@ -50,19 +65,16 @@ export function withRepository(
 	folder = process.cwd()
 ): ReadLesson[] {
 	if (!repository) return [...lessons];
-	const { url, branch } = repository;
-	const clone = repositoryAround(realpathSync(folder));
 	return lessons.map(({ file, lesson }) => {
-		const path = realpathSync(file.path);
-		const inside = relative(clone ?? realpathSync(folder), path);
-		const parts = inside.split(sep);
-		// Installed packages and submodules are in the clone's folder, but GitHub doesn't have their files there.
-		const isOwn =
-			!isAbsolute(inside) &&
-			parts[0] !== '..' &&
-			!parts.includes('node_modules') &&
-			repositoryAround(dirname(path)) === clone;
-		const editUrl = `${url}/edit/${branch}/${encodePath(parts)}`;
-		return { file, lesson: { ...lesson, repository: { url, ...(isOwn && { editUrl }) } } };
+		const editUrl = editUrlOf(file.path, repository, folder);
+		return { file, lesson: { ...lesson, repository: { url: repository.url, ...(editUrl && { editUrl }) } } };
 	});
+}
+
+/** Returns a line with an address that "Edit this step" opens. Only the author can check its branch and folder. */
+export function describeEditing(files: readonly string[], repository: Repository, folder = process.cwd()): string {
+	const sample = files.map((file) => editUrlOf(file, repository, folder)).find(Boolean);
+	return sample
+		? `"Edit this step" opens addresses such as this one. Check its branch and folder: ${sample}\n`
+		: `No step offers "Edit this step". For that, run this command in the repository that has your lessons.\n`;
 }

@@ -27,6 +27,18 @@ it("says what's wrong with the lesson or the file", async () => {
 	expect(existsSync(out)).toBe(false);
 });
 
+it("lets learners report problems, but not open the lesson's file with its solution", async () => {
+	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
+	onTestFinished(() => rmSync(folder, { recursive: true }));
+	const [out, url] = [join(folder, 'lesson.zip'), 'https://github.com/ada/lessons'];
+	expect((await swarmlab('site', '--scorm', 'first-swarm', '--out', out, '--repository', url)).code).toBe(0);
+	const files = unzipSync(readFileSync(out), { filter: ({ name }) => /\.(json|html)$/.test(name) });
+	const addresses = Object.values(files).flatMap(
+		(bytes) => strFromU8(bytes).match(/https:[^"]*ada\/lessons[^"]*/g) ?? []
+	);
+	expect([...new Set(addresses)]).toEqual([url]);
+});
+
 it.each([
 	[['access-mesh', 'first-swarm', 'lessons/access-mesh'], [], ['access-mesh', 'first-swarm']],
 	[['lessons/access-mesh'], ['lessons/first-swarm'], ['access-mesh', 'first-swarm']],

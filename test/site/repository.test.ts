@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readLessons } from '../../src/site/read-lessons.ts';
-import { parseRepository, withRepository } from '../../src/site/repository.ts';
+import { describeEditing, parseRepository, withRepository } from '../../src/site/repository.ts';
 
 const url = 'https://github.com/ada/my.lessons';
 
@@ -52,4 +52,8 @@ it('only lets learners edit files that the repository has, each in its own langu
 		{ url }
 	]);
 	expect(withRepository(lessons, undefined)).toEqual(lessons);
+	const paths = lessons.map(({ file }) => file.path);
+	const describe = (some: string[]) => describeEditing(some, { url, branch: 'trunk' }, join(root, 'clone'));
+	expect(describe(paths.toReversed())).toContain(`${url}/edit/trunk/my%20%231/own/zh-CN.md`);
+	expect(describe(paths.slice(2))).toMatch(/^No step offers/);
 });
