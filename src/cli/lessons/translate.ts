@@ -32,5 +32,5 @@ export function startTranslations(path: string, only: LanguageTag | undefined): 
 	}
 	if (!created)
 		return `${path} already has ${(only ? [only] : COMPLETE_LANGUAGES).map((one) => `${one}.md`).join(' and ')}, so nothing was written.${only ? '' : ' For another language, add --language, as in --language de.'}\n`;
-	return `${created}Replace the words, then check them: npx --no-install swarmlab lesson lint ${path}\n`;
+	return `${created}Replace the words. Only translate a "# =>" line if it quotes one of the lesson's own notes.\nThen check them: npx --no-install swarmlab lesson test --seeds 1 ${path}\n`;
 }

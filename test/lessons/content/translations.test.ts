@@ -153,6 +153,8 @@ describe('a text-only translation', () => {
 		expect(warning).toContain('zh-CN.md:7: step `start`: the words in en.md:9 have changed.');
 		const confirmed = started.replace(/from="\w+"/, /from="\w+"/.exec(warning!)![0]);
 		expect(lint({ 'zh-CN.md': confirmed, ...swapped }).warnings).toEqual([]);
+		const needingQuotes = started.replace('Wrong number.', '`web`: falsche Zahl.').replace(/^(title: "?)/m, '$1Neu: ');
+		expect(lint({ 'zh-CN.md': needingQuotes }).problems).toEqual([]);
 	});
 
 	it.each([

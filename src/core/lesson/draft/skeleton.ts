@@ -96,11 +96,11 @@ export function fence(name: string, lines: readonly string[]): string {
 }
 
 /** Formats text as a YAML scalar, quoting it only if necessary. */
-export function scalar(text: string): string {
+function scalar(text: string): string {
 	return /^(?!(?:true|false|null)$)\p{L}(?:[^:#\p{Cc}]|:\/)*$/iu.test(text) ? text : quoted(text);
 }
 
 /** Formats text as a double-quoted YAML string. */
-function quoted(text: string): string {
+export function quoted(text: string): string {
 	return JSON.stringify(text);
 }

@@ -91,7 +91,8 @@ export function formatTexts(part: Part): string {
 	const words = textsOf(part);
 	if (typeof words === 'string') return words;
 	const flowLevel = { cause: 1, simulation: 2 }[exactKindOf(part)] ?? 3;
-	return dump(words, { lineWidth: -1, quoteStyle: 'double', flowLevel }).trimEnd();
+	// The original may not need quotes, but the words that replace it can.
+	return dump(words, { lineWidth: -1, quoteStyle: 'double', forceQuotes: true, flowLevel }).trimEnd();
 }
 
 /**

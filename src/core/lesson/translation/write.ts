@@ -2,7 +2,7 @@ import type { LanguageTag } from '../../locale/languages.ts';
 import { Mistakes } from '../parse/mistakes.ts';
 import { splitLesson } from '../parse/parse.ts';
 import type { Part } from '../parse/split-markdown.ts';
-import { fence, scalar } from '../draft/skeleton.ts';
+import { fence, quoted } from '../draft/skeleton.ts';
 import { isTranslatable, kindOf, formatTexts } from './fence-texts.ts';
 import { checksumOf, sectionsOf } from './sections.ts';
 
@@ -17,7 +17,7 @@ const SHOWN = ['console', 'fault', 'file', 'text'];
 export function writeTranslation(original: string, language: LanguageTag, complete = original): string {
 	const { front, parts } = splitLesson(complete, new Mistakes(''));
 	const checksums = sectionsOf(splitLesson(original, new Mistakes('')).parts).map(checksumOf);
-	const head = ['title', 'summary'].map((key) => `${key}: ${scalar(String(front[key]))}`);
+	const head = ['title', 'summary'].map((key) => `${key}: ${quoted(String(front[key]))}`);
 	const body = sectionsOf(parts).flatMap(({ id, title, parts: own }, i) => [
 		...(id ? [`## ${title} {#${id} from="${checksums[i]!}"}`] : []),
 		...written(own)
