@@ -55,6 +55,6 @@ function foldersOf(name: string, places: readonly string[]): string[] {
 	}
 	const chapters = new Set(places.flatMap((place) => loadCourse(place).chapters.map(({ id }) => id)));
 	throw new InputError(
-		`there's no lesson ${name}. Give a folder, the ID of a lesson, or one of these chapters: ${[...chapters].join(', ')}`
+		`there's no lesson ${name}. If it's yours, give its folder, as in --scorm lessons/${basename(name)}. These chapters work, too: ${[...chapters].join(', ')}`
 	);
 }
