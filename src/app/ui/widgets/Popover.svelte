@@ -48,7 +48,7 @@
 	function fit(popover: HTMLElement): void {
 		const at = frame.getBoundingClientRect();
 		const space = side === 'above' ? at.top : innerHeight - at.bottom;
-		popover.style.maxHeight = `min(34rem, 70vh, ${Math.round(space) - 6 - EDGE}px)`;
+		popover.style.maxHeight = `min(38rem, ${Math.round(space) - 6 - EDGE}px)`;
 		const { left, right } = popover.getBoundingClientRect();
 		const over = Math.max(0, EDGE - left) || Math.min(0, innerWidth - EDGE - right);
 		popover.style.transform = over === 0 ? '' : `translateX(${over}px)`;
