@@ -21,6 +21,9 @@ export interface CuedStep {
 	cues: readonly Cue[];
 }
 
+/** A file change leaves no event, so only the time tells its beginning from its end. */
+const isEarlier = (a: Point, b: Point): boolean => (a.seq === b.seq ? a.t < b.t : a.seq < b.seq);
+
 /** Returns a cue for each of a step's `actionCaptions`. */
 export function writtenCues(step: Step, footage: StepFootage, lesson: Lesson): Cue[] {
 	const questions = questionsOf({ step, footage }, lesson);
@@ -53,7 +56,7 @@ export function editedCues(edit: Edit, lesson: Lesson, resultOf: (story: Story) 
 	const tidying = tidyingOf(edit);
 	const takes = [...edit.takes].filter((take) => take !== tidying);
 	const between = (from: Point, to: Point | undefined): Cue[] =>
-		takes.filter((take) => take.from.seq >= from.seq && take.from.seq < (to?.seq ?? Infinity)).map(cueOf);
+		takes.filter((take) => !isEarlier(take.from, from) && (!to || isEarlier(take.from, to))).map(cueOf);
 	/** Puts a conclusion on the last of `cues`, or on a cue of its own if there are none. */
 	const concluded = (cues: Cue[], at: Point, conclusion: Partial<Cue>): Cue[] => [
 		...cues.slice(0, -1),
