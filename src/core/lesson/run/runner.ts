@@ -178,8 +178,10 @@ export class LessonRunner {
 		};
 		// The world subscribed `view` before this listener, so `view` is already up to date here.
 		sim.trace.listen((event) => {
-			if (event.type === 'command' && this.state.current >= 0 && this.openCheck?.noteKind === 'removes')
+			if (event.type === 'command' && this.state.current >= 0 && this.openCheck?.noteKind === 'removes') {
 				this.current.advised = [...(this.current.advised ?? []), event.seq];
+				this.onChange();
+			}
 			if (!RELEVANT_EVENTS.has(event.type) || this.state.current < 0) return;
 			if (event.type === 'fault') this.current.editedAt = sim.now;
 			if (event.type === 'command.end' || event.type === 'fault') this.markTried();

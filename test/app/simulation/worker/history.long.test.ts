@@ -60,6 +60,8 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 		// Advance the clock, so that the next input isn't part of this snapshot's millisecond.
 		sim.runUntil(sim.now + 1);
 	};
+	// A page doesn't get the heartbeats from before it started, so it only knows the election timers after the next one.
+	sim.runUntil(sim.now + 1500);
 	for (const [index, { solutions }] of lesson.steps.entries()) {
 		play.enter(index);
 		for (const action of solutions[0]?.actions ?? []) {
