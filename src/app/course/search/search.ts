@@ -120,7 +120,7 @@ export class Search {
 		return {
 			terms: this.findTerms(typed, wanted),
 			entries: this.findEntries([wanted, ...others]),
-			steps: [...meant, ...this.findSteps(wanted).filter(isNew)]
+			steps: [...meant, ...this.findSteps(wanted, wanted.length / 2, typed.trim().toLowerCase()).filter(isNew)]
 		};
 	}
 
@@ -185,8 +185,11 @@ export class Search {
 		return best(found, MAX_ENTRIES).map(({ entry, name, wanted }) => ({ entry, name: marked(name, wanted) }));
 	}
 
-	/** @param needed how many of the words a step must have */
-	private findSteps(wanted: readonly WordMatch[], needed = wanted.length / 2): FoundStep[] {
+	/**
+	 * @param needed how many of the words a step must have
+	 * @param title a step with this title ranks high, even if most of its words are too common to count
+	 */
+	private findSteps(wanted: readonly WordMatch[], needed: number, title?: string): FoundStep[] {
 		if (wanted.length === 0) return [];
 		const found = this.steps.map((place) => {
 			const passages = place.passages.map((one) => wanted.map((match) => scoreOf(one, match)));
@@ -201,11 +204,12 @@ export class Search {
 			const sums = passages.map((one, i) => sum(one) * (place.passages[i]!.isCommand ? 0.9 : 1));
 			const closest = Math.max(0, ...sums);
 			const often = Math.min(5, sums.filter((one) => one > 0).length);
+			const named = place.title.text.toLowerCase() === title ? 2 : 0;
 			return {
 				place,
 				matched: scores.filter((score) => score > 0).length,
 				// Penalise essay sections, which match more easily because they are longer than steps.
-				score: (sum(scores) + closest + often / 10) * (place.page ? 0.8 : 1),
+				score: (sum(scores) + closest + named + often / 10) * (place.page ? 0.8 : 1),
 				// Show the best passage. If only a title matches, this selects the first sentence.
 				shown: place.passages[sums.indexOf(closest)] ?? place.title
 			};
