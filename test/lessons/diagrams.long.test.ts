@@ -100,8 +100,8 @@ function printed(world: World): Facts {
 				const [state] = (task['CURRENT STATE'] ?? task['LAST STATE'] ?? '').split(' ');
 				const error = (task['ERROR'] ?? '').replace(/^"|"$/g, '');
 				if (!('ERROR' in task) && /Failed|Rejected/.test(state!)) continue;
-				// A removed node has no row anymore, so its ended tasks must be left out.
-				const isGone = !!task['NODE'] && !members.includes(task['NODE']) && ENDED.test(state!);
+				// An ended task belongs to its node's row, so it must be left out if it never had a node, or that's been removed.
+				const isGone = !members.includes(task['NODE']) && ENDED.test(state!);
 				const text = [task['NODE'], task['DESIRED STATE'], state, error].join(' ').trim();
 				facts.set(`task ${short(task['ID']!)}`, isGone ? NOT_DRAWN : text);
 			}

@@ -164,7 +164,12 @@ function writeOwnWay(learner: Guided, step: Step): number {
 	return used.filter(({ turn }) => turn).length;
 }
 
-test.each(chosen(lessonsOf(...CHAPTERS), SAMPLES.respelled))(
+/** Lessons that only have puzzles show no command that could be spelled in another way. */
+const withTurns = lessonsOf(...CHAPTERS).filter(({ steps }) =>
+	steps.some(({ blocks }) => blocks.some(({ turn }) => turn))
+);
+
+test.each(chosen(withTurns, SAMPLES.respelled))(
 	'$id accepts other spellings',
 	(lesson) => {
 		const learner = new Guided(new LessonPlay(lesson));

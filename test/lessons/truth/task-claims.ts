@@ -110,6 +110,13 @@ const updateOf = (real: Reality, service: string): string | undefined => real.se
 const hasConstraint = (real: Reality, service: string, wanted: string): boolean =>
 	real.service(service)?.spec.task.placement?.constraints?.some((one) => one.replaceAll(' ', '') === wanted) ?? false;
 
+/** Returns true if a service may only run on one machine, or in one role. There are two roles, so it can exclude the other. */
+const isOnlyOn = (real: Reality, service: string, name: string, isRole: boolean): boolean =>
+	isRole
+		? hasConstraint(real, service, `node.role==${name}`) ||
+			hasConstraint(real, service, `node.role!=${name === 'worker' ? 'manager' : 'worker'}`)
+		: hasConstraint(real, service, `node.hostname==${name}`);
+
 export const TASK_CLAIMS: Claim[] = [
 	claim('count', /^(\S+), (\d+) of (\d+) running/, (real, [name, n, of]) => isCount(real, name, n, of)),
 	claim('count', /^(?:global, )?(\d+) of (\d+)(?: running|, pending)?$/, (real, [n, of], at) =>
@@ -193,10 +200,10 @@ export const TASK_CLAIMS: Claim[] = [
 		service ? real.tasks(service).some(({ status }) => status.state === 'PENDING') : undefined
 	),
 	claim('rule', /^Rules for (\S+): only on (\w+?)(s?)(?:,|$)/, (real, [service, name, isRole]) =>
-		hasConstraint(real, service, `node.${isRole ? 'role' : 'hostname'}==${name}`)
+		isOnlyOn(real, service, name, isRole === 's')
 	),
 	claim('rule', /^only on (\w+?)(s?)$/, (real, [name, isRole], { service }) => {
-		return service ? hasConstraint(real, service, `node.${isRole ? 'role' : 'hostname'}==${name}`) : undefined;
+		return service ? isOnlyOn(real, service, name, isRole === 's') : undefined;
 	}),
 	claim('rule', /^only where (\S+)=(\S+)$/, (real, [key, value], { service }) => {
 		return service ? hasConstraint(real, service, `node.labels.${key}==${value}`) : undefined;
