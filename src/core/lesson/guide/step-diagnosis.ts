@@ -84,7 +84,9 @@ export class StepDiagnosis {
 		const undone = actions.filter(({ t }) => t >= verdict.backTo && t <= suspects[verdict.suspect]!);
 		// The lesson's own command may only have brought an earlier mistake to light.
 		const { seq, t, text, command } = undone.findLast((one) => !isInSolution(lesson, one)) ?? undone.at(-1)!;
-		const problem = this.damage().find((one) => one.input.t === t);
+		// Two inputs can share a millisecond. A typed fault's damage names the command, which has another `seq`.
+		const candidates = this.damage().filter((one) => one.input.t === t);
+		const problem = candidates.find((one) => one.input.seq === seq) ?? candidates[0];
 		const input = problem?.input ?? { seq, t, text, isFault: !command };
 		return { ...(problem && { problem }), blame: this.blameOn(input, verdict) };
 	}
