@@ -30,14 +30,14 @@ export async function loadWorldFactory({
 	const keepTracker =
 		lesson?.incident && (await withRetry(() => import('../../../core/lesson/incident/keep-tracker.ts')));
 	let explain: typeof explainGoal | undefined;
-	const explaining =
-		lesson &&
-		(hasPast ? needed : preloading)
-			.then(() => withRetry(() => import('../../../core/lesson/explain/explain-goal.ts')))
+	// The explanations import most of `rest`, so they'd delay the first answer if they loaded earlier.
+	const loadExplanations = (): Promise<unknown> =>
+		withRetry(() => import('../../../core/lesson/explain/explain-goal.ts'))
 			.then((module) => (explain = module.explainGoal))
-			// The lesson's own notes still work without it.
+			// The lesson's own notes still work without them.
 			.catch(() => {});
-	await Promise.all([needed, hasPast && explaining]);
+	await needed;
+	if (lesson && rest.every(({ isLoaded }) => isLoaded)) await loadExplanations();
 	return {
 		firstStep: lesson ? firstStep : 0,
 		world(other = recording) {
@@ -61,6 +61,10 @@ export async function loadWorldFactory({
 			);
 			runner.lostFiles = new LostFiles(world, lesson, filesOf);
 			runner.explain = (goal) => explain?.(runner, goal, (machine, path) => world.readFile(machine, path)) ?? {};
+			if (!explain)
+				void afterFirstCommand(world, preloading)
+					.then(loadExplanations)
+					.then(() => runner.explainAgain());
 			world.onStep((id) => runner.follow(id));
 			keepTracker?.trackKeptObjects(world.inside!, runner);
 			return runner;

@@ -322,6 +322,14 @@ export class LessonRunner {
 		return this.current.checks[firstOpenGoal(this.step, this.current) ?? -1];
 	}
 
+	/** Adds the note that `explain` couldn't give at the last check, because its code was still loading. */
+	explainAgain(): void {
+		if (this.state.current < 0 || !this.notes.has(this.current)) return;
+		this.explainOpenGoal();
+		this.recordNote();
+		this.onChange();
+	}
+
 	private explainOpenGoal(): void {
 		const open = this.openCheck;
 		if (open?.say !== '' || open.isSilent || open.waitsUntil || this.isInHistory) return;
