@@ -83,12 +83,24 @@ export class StepDiagnosis {
 		if (verdict.is !== 'guilty') return {};
 		const undone = actions.filter(({ t }) => t >= verdict.backTo && t <= suspects[verdict.suspect]!);
 		// The lesson's own command may only have brought an earlier mistake to light.
-		const { seq, t, text, command } = undone.findLast((one) => !isInSolution(lesson, one)) ?? undone.at(-1)!;
+		const mistake = undone.findLast((one) => !isInSolution(lesson, one));
+		const { seq, t, text, command } = mistake ?? undone.at(-1)!;
 		// Two inputs can share a millisecond. A typed fault's damage names the command, which has another `seq`.
 		const candidates = this.damage().filter((one) => one.input.t === t);
 		const problem = candidates.find((one) => one.input.seq === seq) ?? candidates[0];
+		// If the lesson's own command has left no damage, try the input behind the damage that's there.
+		const earlier =
+			mistake || problem ? undefined : this.unintended().find((one) => one.input.t < t && this.isRelevant(one));
+		if (earlier) return this.blameForBroken(invariant, earlier);
 		const input = problem?.input ?? { seq, t, text, isFault: !command };
 		return { ...(problem && { problem }), blame: this.blameOn(input, verdict) };
+	}
+
+	/** Has the input behind some damage tried as the cause of a broken invariant. */
+	private blameForBroken(invariant: number, problem: Damage): Pick<Obstacle, 'problem' | 'blame' | 'isPending'> {
+		const verdict = this.verdictOf({ step: this.index, suspects: [problem.input.t], invariant });
+		if (!verdict) return { isPending: true };
+		return verdict.is === 'guilty' ? { problem, blame: this.blameOn(problem.input, verdict) } : {};
 	}
 
 	/** Finds damage to something that the step is about. */
