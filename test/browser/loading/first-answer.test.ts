@@ -73,9 +73,17 @@ it.each(['sleep 1000', 'echo "unfinished'])(
 	}
 );
 
-it('loads the diagram and the other commands even if nothing is typed', async () => {
+it('loads the diagram and the other commands even if nothing is typed, but leaves time for a first command', async () => {
 	const page = await blankPage();
+	const requestedAt = (file: string): Promise<number> =>
+		page
+			.context()
+			.waitForEvent('request', (request) => request.url().includes(file))
+			.then(() => performance.now());
+	const times = Promise.all([requestedAt('sim-lists'), requestedAt('sim-tree'), requestedAt('sim-explain-goal')]);
 	await page.goto(`${site.origin}/first-swarm.html`);
 	await page.locator(DIAGRAM).first().waitFor();
 	await expect.poll(requested).toEqual(expect.arrayContaining(['sim-lists', 'sim-tree', 'sim-catalog']));
+	const [lists, ...later] = await times;
+	expect(Math.min(...later) - lists).toBeGreaterThan(1000);
 });
