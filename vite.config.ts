@@ -97,7 +97,7 @@ export default defineConfig({
 					spare: /worker-client\/spare\.ts/,
 					// Includes small shared modules, which would otherwise each cost a request.
 					index:
-						/app\/main\.ts|copy-text\.ts|scrolling\/tables\.ts|widgets\/Dialog\.svelte|sandbox\/(example-names|open-stack)\.ts/,
+						/app\/main\.ts|copy-text\.ts|decline-focus\.ts|scrolling\/tables\.ts|widgets\/Dialog\.svelte|sandbox\/(example-names|open-stack)\.ts/,
 					// Shared by the sandbox's form, its suggestions and the start page's demo.
 					shapes: /sandbox\/(start-shape|texts)\.ts/,
 					// Text helpers for all languages. Kept out of the diagrams' chunk, so that texts still load if that chunk fails.
