@@ -16,10 +16,13 @@ const site = useSite().withoutMotion();
 const t = texts.terminal;
 const SMALL_PHONE = { ...PHONE, viewport: { width: 390, height: 664 }, locale: 'zh-CN' };
 const LONGEST = { lesson: 'swarm-mesh', step: 'share' };
+/** Chromium counts two taps in one place as a double tap if they're less than this apart. */
+const DOUBLE_TAP_MS = 500;
 
 class Finger {
 	taps = 0;
 	swipes = 0;
+	private tappedAt = 0;
 
 	constructor(private readonly page: Page) {}
 
@@ -42,6 +45,7 @@ class Finger {
 			await dragFinger(this.page, after(0), after(0.5), after(1));
 		}
 		await target.tap();
+		this.tappedAt = performance.now();
 		this.taps++;
 	}
 
@@ -98,7 +102,10 @@ class Finger {
 		await this.waitFor(card);
 		await this.show('lesson');
 		if ((await card.getAttribute('aria-expanded')) === 'false') await this.tap(card);
-		await (type === 'fault' ? this.tap(card) : this.run(card));
+		if (type !== 'fault') return this.run(card);
+		// The card can appear where an answer has just been tapped, and it ignores the second half of a double tap.
+		await expect.poll(() => performance.now() - this.tappedAt).toBeGreaterThan(DOUBLE_TAP_MS);
+		await this.tap(card);
 	}
 
 	private async build(machine: string, command: string): Promise<void> {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 /** Matches the JavaScript chunks that the start page and a lesson's first commands need. */
 const USED =
-	/^assets\/(index|spare|worker|course-pages|cache-site|live-screens|addon|cluster-views|texts-en-cluster|extras|sim-(first|lists|tree|services|containers|all-programs|catalog|more-tools))-/;
+	/^assets\/(index|spare|worker|course-pages|cache-site|live-screens|addon|cluster-views|texts-en-cluster|extras|sim-(first|lists|tree|services|containers|all-programs|catalog|more-tools|explain-goal))-/;
 const withoutHash = (name: string): string => name.replace(/-[\w-]{8}\.\w+$/, '');
 
 /** Removes most assets from a site's files.json, to speed up offline caching. The server still serves them. */
