@@ -21,7 +21,7 @@ export interface CuedStep {
 	cues: readonly Cue[];
 }
 
-/** A file change leaves no event, so only the time tells its beginning from its end. */
+/** Returns true if `a` comes before `b`. A file change leaves no event, so points with the same `seq` go by their time. */
 const isEarlier = (a: Point, b: Point): boolean => (a.seq === b.seq ? a.t < b.t : a.seq < b.seq);
 
 /** Returns a cue for each of a step's `actionCaptions`. */

@@ -64,7 +64,7 @@
 		});
 	}
 
-	/** The worker's last answer. It has no words on a real swarm, or after a failure. */
+	/** The chips that the worker last suggested, and their line. `words` is missing on a real swarm, or after a failure. */
 	let answer = $state.raw<{ line: string; words?: Chip[] }>({ line: '', ...(lessonNav.isSimulated && { words: [] }) });
 	/** Changes with whatever the words are made from, but not with every heartbeat. */
 	let clusterStamp = $derived.by(() => {

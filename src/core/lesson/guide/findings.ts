@@ -129,7 +129,7 @@ const remainingWork: Rank = ({ todo }) => (todo?.kind === 'question' ? undefined
 
 const completion: Rank = ({ isOver, open }) => (isOver && !open ? { kind: 'done' } : undefined);
 
-/** A note that asks the learner to wait or to restart is never about the next card. */
+/** Returns the finding for the open goal's note. A note that says to wait, remove or restart is never about the next card. */
 const noteIn = ({ open, diagnosis }: Situation): Finding =>
 	!open?.check.noteKind && diagnosis?.isOnPath() ? { kind: 'note', isOnPath: true } : { kind: 'note' };
 

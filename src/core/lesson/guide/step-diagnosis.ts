@@ -96,7 +96,7 @@ export class StepDiagnosis {
 		return { ...(problem && { problem }), blame: this.blameOn(input, verdict) };
 	}
 
-	/** Has the input behind some damage tried as the cause of a broken invariant. */
+	/** Returns the blame for a broken invariant, if a trial shows that the input behind `problem` broke it. */
 	private blameForBroken(invariant: number, problem: Damage): Pick<Obstacle, 'problem' | 'blame' | 'isPending'> {
 		const verdict = this.verdictOf({ step: this.index, suspects: [problem.input.t], invariant });
 		if (!verdict) return { isPending: true };
