@@ -98,6 +98,8 @@ describe('in the step after one that the learner solved their own way', () => {
 	it("our solution is only offered if their own start doesn't help", () => {
 		expect(ownStartHelps({ kind: 'stuck' }, finale, play.facts, false)).toBe(true);
 		expect(ownStartHelps({ kind: 'stuck' }, finale, play.facts, true)).toBe(false);
+		// The open goal's note doesn't ask for a restart, so it has merely failed to help.
+		expect(ownStartHelps({ kind: 'asked' }, finale, play.facts, true)).toBe(false);
 		expect(ownStartHelps({ kind: 'rewound' }, finale, play.facts, false)).toBe(false);
 		expect(ownStartHelps({ kind: 'stuck' }, finale, play.restartStep().facts, false)).toBe(false);
 	});

@@ -4,6 +4,7 @@ import type { Input } from '../../world/recording.ts';
 import type { Lesson } from '../lesson-types.ts';
 import { entersStep } from '../run/test-marks.ts';
 import { learnerActionsIn, mayChange, type StepFacts } from './learner-actions.ts';
+import { openCheck } from './left-over.ts';
 import type { Obstacle } from './finding.ts';
 import type { UndoableAction } from './undoable-action.ts';
 
@@ -41,14 +42,16 @@ const isWork = (input: Input): boolean =>
 export function ownStartHelps(
 	{ kind, problem, invariant }: Obstacle,
 	lesson: Lesson,
-	{ lessonState, timeline, cluster }: StepFacts,
+	facts: StepFacts,
 	hasRestarted: boolean
 ): boolean {
+	const { lessonState, timeline, cluster } = facts;
 	const index = lessonState?.current ?? 0;
 	if (lesson.project || index === 0) return true;
 	const own = learnerActionsIn(timeline.moments, cluster.commands).filter((one) => one.step >= index && mayChange(one));
 	const downAt = lessonState!.steps[index]!.always?.[invariant ?? -1]?.downAt;
 	const since = problem?.input?.t ?? downAt ?? Infinity;
 	// A note that asks for a restart names a mistake in this step, which the learner may make twice.
-	return own.length > 0 && own[0]!.t <= since && kind !== 'rewound' && (kind === 'asked' || !hasRestarted);
+	const isMistake = kind === 'asked' && openCheck(lesson, index, facts)?.noteKind === 'restart';
+	return own.length > 0 && own[0]!.t <= since && kind !== 'rewound' && (isMistake || !hasRestarted);
 }
