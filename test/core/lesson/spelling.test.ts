@@ -27,6 +27,8 @@ const STATEMENTS: [string, ...string[]][] = [
 	],
 	['docker ps --all=false -q', "ran('docker container list --quiet !--all') && !ran('docker ps -a')"],
 	['docker service ls -h; docker swarm -h', "!ran('docker service ls') && ran('docker help swarm')"],
+	['docker -v', "ran('mgr1$ docker --version') && printed('docker -v', 'Docker version') && ran('docker help')"],
+	['docker --help; docker version', "!ran('docker --version')"],
 	['docker stack up --nonsense', "lastFailed('docker stack deploy')"],
 	['docker-compose --file=a.yaml config -q', "ran('docker compose -f a.yaml config --quiet')"]
 ];

@@ -17,6 +17,7 @@ export function matchesProgram(
 	const words = pattern
 		.trim()
 		.replace(/^(\S+\$\s+)?docker-compose(?!\S)/, '$1docker compose')
+		.replace(/^(\S+\$\s+)?docker (?:--version|-v)$/, '$1docker help --version')
 		.split(/\s+/);
 	const place = words[0]!.endsWith('$') ? words.shift()!.slice(0, -1) : '*';
 	if (![machine, container, container.replace(/\.\d+$/, '')].some((one) => matchesWord(one, place))) return false;

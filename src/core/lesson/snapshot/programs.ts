@@ -40,9 +40,11 @@ const SHORT: Readonly<Record<string, string>> = {
 
 /**
  * Splits a docker command into the name that expressions know it by, and its arguments. All ways of showing help become
- * `docker help`. This works without the client's code; spellings.ts resolves the remaining aliases.
+ * `docker help`, and so does `docker --version`. This works without the client's code; spellings.ts resolves the remaining aliases.
  */
 export function dockerCommand(words: readonly string[]): { name: string; args: string[] } {
+	if (words.length === 1 && ['--version', '-v'].includes(words[0]!))
+		return { name: 'docker help', args: ['--version'] };
 	const rest = [...words];
 	while (rest[0]?.startsWith('-') && rest[0] !== '--help') rest.splice(0, WITH_VALUE.has(rest[0]) ? 2 : 1);
 	if (rest.length === 0 || rest.includes('--help')) return { name: 'docker help', args: rest.filter(isNoOption) };
