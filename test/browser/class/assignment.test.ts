@@ -93,6 +93,7 @@ const openFile = (page: Page, text: string): Promise<void> =>
 
 it('a teacher sets an assignment, a learner hands it in, and the class page replays it', { tags: 'full' }, async () => {
 	const teacher = await site.open('#/class');
+	await teacher.locator('main').getByRole('radio', { name: 'English' }).click();
 	await press(teacher, t.homework.title);
 	await teacher.getByLabel(t.plan.name).fill('Networks');
 	await teacher.getByLabel(t.homework.due).fill('2099-01-08T23:59');
@@ -101,6 +102,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	for (const { title } of [LESSON, INCIDENT]) await teacher.getByRole('checkbox', { name: title }).click();
 	await press(teacher, t.homework.set);
 	await teacher.getByText(t.homework.notFromHome).waitFor();
+	await teacher.getByText(t.homework.language('English')).waitFor();
 	const link = await teacher.getByRole('textbox', { name: t.homework.link }).inputValue();
 	const plan = readPlan(link.replace(/.*#\/class\//, ''))!;
 	expect(plan).toMatchObject({

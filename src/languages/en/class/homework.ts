@@ -44,6 +44,7 @@ export const homeworkTexts = {
 	send: 'Send this link to your learners, and again after any change. Drop the files that they send you on this page.',
 	inRoom: 'Learners in the room get the homework, and each lesson that they finish is handed in by itself.',
 	link: 'Homework link',
+	language: (name: string): string => `The link opens in ${name}.`,
 	marksFor: 'Show the marks for',
 	none: 'No homework'
 };

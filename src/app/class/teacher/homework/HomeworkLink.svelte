@@ -2,7 +2,9 @@
 <script lang="ts">
 	import { writePlan } from '../../../../classroom/class-plan.ts';
 	import { isLocalAddress, linkForHome, readSiteAddress } from '../../../../classroom/homework-link.ts';
+	import { nameOf } from '../../../../core/locale/language-tags.ts';
 	import { siteAddress } from '../../../routing/site-address.ts';
+	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import ClassLink from '../../links/ClassLink.svelte';
 	import { liveClass } from '../../live/lazy.ts';
@@ -10,6 +12,7 @@
 	import Field from '../Field.svelte';
 	import { roster } from '../roster.svelte.ts';
 
+	const settings = useSettings();
 	const texts = useTexts();
 	let t = $derived(texts().homework);
 	const isLocal = liveClass !== undefined || isLocalAddress(siteAddress());
@@ -46,5 +49,9 @@
 		<Icon name={problem ? 'cut' : 'web'} size={18} />{problem ?? t.checkSite}
 	</p>
 {/if}
-<p><strong>{t.link}</strong><br />{liveClass ? t.inRoom : ''} {link || !liveClass ? t.send : ''}</p>
+<p>
+	<strong>{t.link}</strong><br />{liveClass ? t.inRoom : ''}
+	{link || !liveClass ? t.send : ''}
+	{roster.plan.language ? t.language(nameOf(roster.plan.language, settings.language)) : ''}
+</p>
 <ClassLink link={link ?? `${siteAddress()}#/class/${writePlan(roster.plan)}`} label={t.link} />
