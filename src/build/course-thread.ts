@@ -44,9 +44,9 @@ const courseThread = {
 		return (await loadDrawing()).tourFiles();
 	},
 
-	/** Simulates the essays' figures and the previews in advance, so that `writePages` has less to do once the app is built. */
-	async playFigures(): Promise<void> {
-		(await loadDrawing()).playFigures(read.essays.map(({ lesson }) => lesson));
+	/** Prepares the essays' figures and the previews in advance, so that `writePages` has less to do once the app is built. */
+	async prepareFigures(): Promise<void> {
+		await (await loadDrawing()).prepareFigures(read.essays.map(({ lesson }) => lesson));
 		await drawPictures();
 	},
 

@@ -26,6 +26,7 @@ export function coursePlugins(
 	let worker: Worker | undefined;
 	let thread: Remote<CourseThread>;
 	let reading: Promise<LessonFiles>;
+	let tour: ReturnType<CourseThread['tourFiles']>;
 	let stamp: ReturnType<typeof siteStamp>;
 	let built = '';
 	const data: Plugin = {
@@ -39,13 +40,14 @@ export function coursePlugins(
 			// is waiting for them.
 			const drawing = compileDrawing();
 			reading = Promise.all([thread.read(resolve(folder), isDraft, repository), drawing]).then(() => thread.files());
+			tour = reading.then(() => thread.tourFiles());
 			// Ignore errors here. The hook that needs the result reports them.
-			reading.then(() => thread.playFigures()).catch(() => {});
+			tour.then(() => thread.prepareFigures()).catch(() => {});
 			await drawing;
 		},
 		transformIndexHtml: async (page) => withIndex(page, (await reading).index),
 		async generateBundle() {
-			const files = [...(await reading).files, ...(await thread.tourFiles())];
+			const files = [...(await reading).files, ...(await tour)];
 			for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
 		},
 		async closeBundle() {

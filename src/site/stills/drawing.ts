@@ -13,7 +13,7 @@ export { examplePages } from '../example-post/example-pages.ts';
 export { writeLessonPages } from '../lesson-pages.ts';
 export { drawPictures } from '../previews/draw-pictures.ts';
 export { withStills } from './lesson-stills.ts';
-export { playFigures } from './still.ts';
+export { prepareFigures } from './still.ts';
 export { tourFiles } from './tour-still.ts';
 export { essayPages };
 

@@ -11,7 +11,7 @@ import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { scriptOf, startSetting } from '../../core/lesson/figure/settings.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
-import type { Language } from '../../core/locale/languages.ts';
+import { pageLanguageOf, type Language } from '../../core/locale/languages.ts';
 import { onlyPicture, withoutComments } from './only-picture.ts';
 import { renderComponent } from './render-component.ts';
 import { heightOf, spacer, statesOf } from './room.ts';
@@ -52,9 +52,30 @@ function finalStateOf(figure: Figure): FinalState {
 	return finalStates.get(key)!;
 }
 
-/** Simulates the lessons' figures in advance, to fill the cache for `stillOf`. */
-export function playFigures(lessons: readonly Lesson[]): void {
-	for (const lesson of lessons) figuresOf(lesson).forEach(finalStateOf);
+/** Returns the greatest height that a figure's drawings reach while it plays. Await `loadPicture` first. */
+function greatestHeight(figure: Figure, language: Language, width: number): number {
+	const { events, from, tallest } = finalStateOf(figure);
+	const key = [figure.view, figure.show, language, width].join();
+	if (!tallest.has(key)) {
+		const { machines } = scriptOf(figure, startSetting(figure)).cluster;
+		let most = 0;
+		// Rollout only gains lanes as it goes, and is slow to draw.
+		for (const state of figure.view === 'rollout' ? [] : statesOf(events, from))
+			most = Math.max(most, heightOf(renderComponent(Picture, { figure, machines, language, width, ...state }).html));
+		tallest.set(key, most);
+	}
+	return tallest.get(key)!;
+}
+
+/** Simulates and measures the lessons' figures in advance, to fill the cache for `stillOf`. */
+export async function prepareFigures(lessons: readonly Lesson[]): Promise<void> {
+	for (const lesson of lessons) {
+		const language = pageLanguageOf(lesson.language);
+		for (const figure of figuresOf(lesson)) {
+			await loadPicture(figure, language);
+			for (const width of Object.values(STILL_WIDTHS)) greatestHeight(figure, language, width);
+		}
+	}
 }
 
 /** Simulates a figure with its default setting, and renders the final state as a still image. */
@@ -64,7 +85,7 @@ export async function stillOf(
 	idPrefix = figure.id
 ): Promise<{ still: Still; styles: string[] }> {
 	await loadPicture(figure, language);
-	const { cluster, now, facts, events, from, tallest } = finalStateOf(figure);
+	const { cluster, now, facts } = finalStateOf(figure);
 	const { machines } = scriptOf(figure, startSetting(figure)).cluster;
 	const styles: string[] = [];
 	const draw = (form: keyof StillPicture, width: number): string => {
@@ -76,15 +97,7 @@ export async function stillOf(
 	const withRoom = (form: keyof typeof STILL_WIDTHS): string => {
 		const width = STILL_WIDTHS[form];
 		const html = draw(form, width);
-		const key = [figure.view, figure.show, language, width].join();
-		if (!tallest.has(key)) {
-			let most = 0;
-			// Rollout only gains lanes as it goes, and is slow to draw.
-			for (const state of figure.view === 'rollout' ? [] : statesOf(events, from))
-				most = Math.max(most, heightOf(renderComponent(Picture, { figure, machines, language, width, ...state }).html));
-			tallest.set(key, most);
-		}
-		return onlyPicture(html) + spacer(tallest.get(key)! - heightOf(html));
+		return onlyPicture(html) + spacer(greatestHeight(figure, language, width) - heightOf(html));
 	};
 	const still = {
 		wide: withRoom('wide'),

@@ -4,6 +4,7 @@ import { ExpressionLimitError, STRING_LITERAL } from './limits.ts';
 import { expandDefinitions, type Definitions } from './definitions.ts';
 import { unknownField } from './fields.ts';
 import { rethrowBug } from '../../sim/invariant.ts';
+import { memoized } from '../../sim/memo.ts';
 
 type Fail = (problem: string) => never;
 
@@ -27,6 +28,9 @@ function withAdvice(message: string, source: string, names: readonly string[]): 
 	return advice.length > 0 ? `${message}. ${advice.join(' ')}` : message;
 }
 
+/** Cached, because each translation of a lesson repeats its expressions. */
+const compileOnce = memoized((expression: string) => compileExpression(expression));
+
 /**
  * Validates a lesson's CEL expression, and returns it with all definitions expanded.
  * @param names additional variables that the expression may use
@@ -40,7 +44,8 @@ export function checkedExpression(
 	let expression;
 	try {
 		expression = expandDefinitions(source, definitions);
-		compileExpression(expression, names);
+		if (names.length === 0) compileOnce(expression);
+		else compileExpression(expression, names);
 	} catch (error) {
 		rethrowBug(error);
 		if (error instanceof ExpressionLimitError) return fail(error.message);
