@@ -11,6 +11,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
 import { startClass } from '../../cli/class/running.ts';
 import { axe, enterTerminal, prompted, textOf, typeLine, useSite } from '../support/site.ts';
+import { openSteps } from '../support/steps.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
@@ -196,13 +197,13 @@ it(
 		await ana.locator('dialog[open]').waitFor();
 		await site.picture(ana, 'hand-in/cost');
 		await answer(ana, t.cost.seen(1.67), t.cost.see.no);
-		await press(ana, /^4\. /);
+		await (await openSteps(ana)).nth(3).click();
 		await answer(ana, t.cost.played(3, 5), en.step.jumpNo);
 		await doFirstStep(ana);
 		await stuck(ana, en.step.nextAnyway);
 		await answer(ana, t.cost.played(1, 1.67), t.cost.play.yes);
 		await says(ana, '#lesson h1', 'Run a web server');
-		await press(ana, /^1\. /);
+		await (await openSteps(ana)).first().click();
 		await stuck(ana, en.step.stuck.solution);
 		await answer(ana, t.cost.seenAfter(1.67), t.cost.see.no);
 

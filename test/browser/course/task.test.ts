@@ -59,6 +59,8 @@ it('a question shrinks once its reason has been read, and keeps its place', { ta
 	const before = await order();
 	await page.mouse.move(900, 20);
 	await page.evaluate(() => window.swarmlab.speed(10));
+	await page.locator('#lesson article').getByText('Find out by scaling').waitFor();
+	await run(page, 'docker service scale -d web=9');
 	await page.locator('[data-done] .kept .outcome').waitFor();
 	expect((await order()).slice(0, before.length)).toEqual(before);
 	await run(page, 'hostname');

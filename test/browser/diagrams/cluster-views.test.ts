@@ -80,7 +80,7 @@ it(
 
 it("shows a step's figure in the diagram pane until a diagram is chosen", { tags: 'full' }, async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/before');
-	await expect.poll(() => page.locator('#diagram .cover .box').count()).toBe(10);
+	await expect.poll(() => page.locator('#diagram .cover .box').count()).toBe(11);
 	await page.locator('[role=tab][data-name=replicas]').click();
 	await page.waitForSelector('#diagram .cover', { state: 'detached' });
 });

@@ -153,7 +153,7 @@ it('lets you leave a lesson while the next step and a hint are still loading', {
 	await page.locator('#lesson').press('Alt+h');
 	await page.evaluate(() => window.swarmlab.type('docker swarm init\r'));
 	await page.getByRole('button', { name: /^Next: / }).click();
-	await expect.poll(() => held.length).toBe(2);
+	for (const name of ['finish-step', 'extras']) await expect.poll(() => held.join()).toContain(name);
 	await page.evaluate(() => void (location.hash = '#/contents'));
 	await page.locator('#lesson').waitFor({ state: 'detached' });
 	release();

@@ -100,6 +100,8 @@ it(
 
 		for (const [lesson, counts] of Object.entries(reloads)) {
 			await open(`${lesson}/reload`);
+			// At a higher speed, a kept connection can time out between two loads.
+			await page.evaluate(() => window.swarmlab.speed(1));
 			await page.getByRole('tab', { name: 'Browser' }).click();
 			const address = page.locator('input[inputmode=url]');
 			const requests = "docker service logs web 2>&1 | grep -F 'GET /?one' | cut -d. -f2";

@@ -10,7 +10,11 @@ import { page as en } from '../../../src/languages/en/page.ts';
 export async function openExtra(page: Page, extra: OptionalPanel): Promise<void> {
 	if (extra === 'timeline') {
 		await page.waitForSelector('#time, .time-tools');
-		if ((await page.locator('#time').count()) === 0) await page.locator('.time-tools .opens').click();
+		if ((await page.locator('#time').count()) === 0) {
+			const button = page.locator('.time-tools .opens');
+			// In a puzzle, the timeline is only in the menu.
+			await ((await button.count()) > 0 ? button : (await openMore(page)).locator('[data-switch=timeline]')).click();
+		}
 		await page.waitForSelector('#time[data-playing]');
 		return;
 	}
