@@ -69,7 +69,7 @@ function replicasSay({ tasks, nodes }: Snapshot): RegExp[] {
 		.map(({ name, service, slot, node }) => {
 			// The diagram writes a global service's task without the node's ID.
 			const shown = slot > 0 ? name : service;
-			return new RegExp(`^${literal(shown)}( [\\w.-]+)?( #\\d+)? \\| ${literal(node)} \\| Running`);
+			return new RegExp(`^${literal(shown)}( [^|#]+)?( #\\d+)? \\| ${literal(node)} \\| Running`);
 		});
 	const stand = Object.entries(nodes).map(([name, { state, leader, availability, address }]) => {
 		const words = [leader && 'Leader', availability === 'drain' && 'Drain'].filter(Boolean).join('.*');

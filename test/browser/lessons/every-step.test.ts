@@ -29,6 +29,8 @@ interface Screen {
 
 /** The row of chips has the height of two more terminal rows. */
 const PHONE: Screen = { width: 390, height: 844, rows: 15 };
+/** The terminal rows that a phone gives up in a step about the timeline, until the keyboard opens. */
+const TIMELINE_ROWS = 6;
 const LAPTOP: Screen = { width: 1366, height: 768, rows: 14 };
 const SCREENS: readonly Screen[] = [PHONE, LAPTOP, { width: 1440, height: 900, rows: 18 }];
 
@@ -149,7 +151,8 @@ async function faultsOf(page: Page, step: Step, screen: Screen, diagrams: readon
 	if (screen === PHONE) await show('terminal');
 	const rows = await page.locator('#terminal .xterm-rows:visible > div').count();
 	fewestRows.set(screen, Math.min(rows, fewestRows.get(screen) ?? rows));
-	if (rows < screen.rows) faults.push(`the terminal has ${rows} rows`);
+	const forTimeline = screen === PHONE && step.show?.includes('timeline') ? TIMELINE_ROWS : 0;
+	if (rows < screen.rows - forTimeline) faults.push(`the terminal has ${rows} rows`);
 
 	if (screen === PHONE) await show('lesson').then(readLabels);
 	const goals = await goalsIn(page);

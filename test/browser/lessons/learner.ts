@@ -202,12 +202,20 @@ export class Learner {
 		}
 	}
 
-	async next(): Promise<void> {
-		await this.waitFor(this.page.locator('#lesson footer .next.primary'));
+	next(): Promise<void> {
+		return this.leaveWith(this.page.locator('#lesson footer .next.primary'));
+	}
+
+	takeSideTrip(title: string): Promise<void> {
+		return this.leaveWith(this.page.locator('#lesson').getByRole('button', { name: title }));
+	}
+
+	private async leaveWith(button: Locator): Promise<void> {
+		await this.waitFor(button);
 		await this.toLesson();
-		await tabTo(this.page, this.page.locator('#lesson footer .next'));
+		await tabTo(this.page, button);
 		await this.page.keyboard.press('Enter');
-		// The focus moves from Next to the new step's heading.
+		// The focus moves from the button to the new step's heading.
 		await this.page.waitForFunction(() => document.activeElement?.tagName === 'H1');
 	}
 
@@ -227,7 +235,14 @@ export class Learner {
 		const alternatives = {} as Record<Name, TextAlternative>;
 		for (const name of names) {
 			await this.look(name);
-			alternatives[name] = await page.locator('.focus .text-view').evaluate((alternative) => {
+			alternatives[name] = await page.locator('.focus .text-view').evaluate(async (alternative) => {
+				// A long table gets its rows over several frames.
+				for (let same = 0, last = -1; same < 2;) {
+					await new Promise((next) => requestAnimationFrame(() => setTimeout(next)));
+					const now = alternative.querySelectorAll('tbody tr').length;
+					same = now === last ? same + 1 : 0;
+					last = now;
+				}
 				const plain = (text: string): string => text.replace(/\s+/g, ' ').trim();
 				return {
 					sentence: plain(alternative.querySelector('.sentence')?.textContent ?? ''),

@@ -1,5 +1,6 @@
 import type { Locator } from 'playwright';
 import { keysOf } from '../../../src/core/shell/terminal/keys.ts';
+import { picture } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
 import { pauseClock, waitForAnimations } from '../support/waits.ts';
 import { Learner } from './learner.ts';
@@ -91,6 +92,7 @@ export class PhoneLearner extends Learner {
 			if (seen === true && before === true) return;
 		}
 		this.unseen.push(`${what}: ${seen}`);
+		await picture(this.page, `lessons/unseen-${this.results}`);
 	}
 }
 

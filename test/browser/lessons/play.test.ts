@@ -122,7 +122,8 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 		await learner.toLesson();
 		const number = String(index + 1).padStart(2, '0');
 		await site.picture(page, `lessons/${lesson.id}-${lesson.language}-${number}-${step.id}`);
-		if (index + 1 < lesson.steps.length) await learner.next();
+		const following = lesson.steps[index + 1];
+		if (following) await (following.isSideTrip ? learner.takeSideTrip(following.title) : learner.next());
 		counts.steps++;
 		counts.pressed += done.pressed;
 		counts.typed += done.typed;
