@@ -120,7 +120,7 @@ lessons:
   access-mesh:
     drain: { replicas: ['^manager \| Ready.*Drain', '^web-server\.3 \| docker[12] \| ⟨running⟩'] }
     again: { replicas: ['^web-server\.\d \| docker1 \| ⟨running⟩', '^web-server\.\d \| docker2 \| ⟨running⟩'] }
-    publish: { ingress: ['^manager \| 8080 ⟨published⟩ \| ⟨no task⟩$', '\| manager:8080 \| .*⟨no task here⟩'] }
+    publish: { ingress: ['^manager \| 8080 ⟨published⟩ \| ⟨no task⟩ \| web-server\.\d$', '\| manager:8080 \| .*⟨no task here⟩'] }
     cost: { replicas: ['^web-server\.1( \S+)?( #\d)? \| docker[12] \| ⟨shutdown⟩'] }
     front:
       { ingress: ['\| manager:8080 \| web-server', '\| docker1:8080 \| web-server', '\| docker2:8080 \| web-server'] }

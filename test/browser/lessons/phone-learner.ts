@@ -148,8 +148,8 @@ function seesResult(): true | string {
 }
 
 /**
- * Runs in the page. Returns true if the next action is in view or named in the bar below the text. If there's no next action,
- * the goals must say what's left to do.
+ * Runs in the page. Returns true if the next action is in view or named in the bar below the text. While the goal's note
+ * gives other advice, that bar only has to say that there's more. If there's no next action, the goals must say what's left to do.
  */
 function seesNextAction(): true | string {
 	const isInView = (element: Element | null): boolean => {
@@ -165,5 +165,6 @@ function seesNextAction(): true | string {
 	if (!next)
 		return isInView(document.querySelector('#lesson footer :is(.goal-line, .next)')) || 'the goals are out of view';
 	const named = document.querySelector('[data-below=next], [data-below=question]');
-	return isInView(next) || isInView(named) || `out of view: ${next.textContent.slice(0, 60)}`;
+	const hasAdvice = ['.folded-note', '[data-below]'].every((one) => isInView(document.querySelector(`#lesson ${one}`)));
+	return isInView(next) || isInView(named) || hasAdvice || `out of view: ${next.textContent.slice(0, 60)}`;
 }
