@@ -77,7 +77,7 @@
 		runner.clear();
 	}
 
-	onDestroy(() => runner.clear());
+	onDestroy(() => runner.stop());
 </script>
 
 <OnStage bind:this={stage}><ExperimentPlot {summary} {texts} label={caption} /></OnStage>
