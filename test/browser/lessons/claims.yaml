@@ -10,7 +10,7 @@ words:
   ⟨Follower⟩: { en: Follower, zh-CN: 跟随者 }
   ⟨locked⟩: { en: locked, zh-CN: 已锁定 }
   ⟨no power⟩: { en: '[Nn]o power', zh-CN: 断电 }
-  ⟨down⟩: { en: '[Dd]own', zh-CN: '(已停止|Down)' }
+  ⟨down⟩: { en: '(stopped|Down)', zh-CN: '(已停止|Down)' }
   ⟨not in a swarm⟩: { en: not in a swarm, zh-CN: 不在集群中 }
   ⟨no task⟩: { en: no task, zh-CN: 没有任务 }
   ⟨no task here⟩: { en: no task here, zh-CN: 此节点没有任务 }
@@ -100,16 +100,16 @@ lessons:
     even:
       {
         replicas: ['^busy\.6 \| wrk1 \| ⟨running⟩', '^web-fe\.18 \| '],
-        ingress: ['^wrk1 \| .*web-fe\.\d+, web-fe\.\d+$']
+        ingress: ['^wrk1 \| .*web-fe\.\d+, web-fe\.\d+ \| ']
       }
-    down: { ingress: ['\| ⟨no task⟩$'] }
-    shop: { replicas: ['^wrk3 \| .*(Down|⟨no power⟩)', '^shop\.12 \| '], ingress: ['^wrk3 \| .*⟨no task⟩$'] }
+    down: { ingress: ['\| ⟨no task⟩ \| '] }
+    shop: { replicas: ['^wrk3 \| .*(Down|⟨no power⟩)', '^shop\.12 \| '], ingress: ['^wrk3 \| .*⟨no task⟩ \|'] }
   deep-dive-networks:
     service: { replicas: ['^uber-svc\.12 \| \w+ \| ⟨running⟩'], ingress: ['^wrk3 \| 80 ⟨published⟩ \| uber-svc'] }
     browser: { ingress: ['\| (mgr1|wrk3):80 \| uber-svc\.\d+'] }
-    ingress: { ingress: ['⟨no task here⟩', '\| ⟨no task⟩$'] }
+    ingress: { ingress: ['⟨no task here⟩', '\| ⟨no task⟩ \| '] }
     tunnel: { replicas: ['^wrk1 \| Ready', '^mgr3 \| Ready'] }
-    host: { ingress: ['^wrk1 \| 80 ⟨this node only⟩.* \| uber-svc\.\d+$'] }
+    host: { ingress: ['^wrk1 \| 80 ⟨this node only⟩.* \| uber-svc\.\d+ \|'] }
     doors:
       { ingress: ['⟨no task here⟩'], replicas: ['^probe\S* \| mgr1 \| ⟨running⟩', '^probe\S* \| wrk3 \| ⟨running⟩'] }
   deep-dive-updates:
@@ -120,7 +120,10 @@ lessons:
   access-mesh:
     drain: { replicas: ['^manager \| Ready.*Drain', '^web-server\.3 \| docker[12] \| ⟨running⟩'] }
     again: { replicas: ['^web-server\.\d \| docker1 \| ⟨running⟩', '^web-server\.\d \| docker2 \| ⟨running⟩'] }
-    publish: { ingress: ['^manager \| 8080 ⟨published⟩ \| ⟨no task⟩ \| web-server\.\d$', '\| manager:8080 \| .*⟨no task here⟩'] }
+    publish:
+      {
+        ingress: ['^manager \| 8080 ⟨published⟩ \| ⟨no task⟩ \| web-server\.\d$', '\| manager:8080 \| .*⟨no task here⟩']
+      }
     cost: { replicas: ['^web-server\.1( \S+)?( #\d)? \| docker[12] \| ⟨shutdown⟩'] }
     front:
       { ingress: ['\| manager:8080 \| web-server', '\| docker1:8080 \| web-server', '\| docker2:8080 \| web-server'] }

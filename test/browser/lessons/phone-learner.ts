@@ -108,8 +108,10 @@ function seesCardResult(card: Element, node: string): true | string {
 		const [last, end] = [lines.join(''), card.querySelector('code')!.textContent].map((text) =>
 			text.replace(/\s/g, '')
 		);
+		// bash's notice that a background job has ended isn't the command's output.
+		const shown = last!.replace(/\[\d+\][+-]?(Terminated|Done|Exit)[^$]*$/, '');
 		return (
-			last!.endsWith(end!.slice(-3)) || card.parentElement!.querySelector('.lines') !== null || 'there is no result'
+			shown.endsWith(end!.slice(-3)) || card.parentElement!.querySelector('.lines') !== null || 'there is no result'
 		);
 	}
 	const own = lines.slice(lines.findLastIndex((line) => /^root@\S+ \$ /.test(line)) + 1);
@@ -165,6 +167,7 @@ function seesNextAction(): true | string {
 	if (!next)
 		return isInView(document.querySelector('#lesson footer :is(.goal-line, .next)')) || 'the goals are out of view';
 	const named = document.querySelector('[data-below=next], [data-below=question]');
-	const hasAdvice = ['.folded-note', '[data-below]'].every((one) => isInView(document.querySelector(`#lesson ${one}`)));
+	const advice = document.querySelector('#lesson :is(.folded-note, #goals:not([hidden]))');
+	const hasAdvice = isInView(advice) && isInView(document.querySelector('[data-below]'));
 	return isInView(next) || isInView(named) || hasAdvice || `out of view: ${next.textContent.slice(0, 60)}`;
 }
