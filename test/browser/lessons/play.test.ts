@@ -123,7 +123,8 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 		const number = String(index + 1).padStart(2, '0');
 		await site.picture(page, `lessons/${lesson.id}-${lesson.language}-${number}-${step.id}`);
 		const following = lesson.steps[index + 1];
-		if (following) await (following.isSideTrip ? learner.takeSideTrip(following.title) : learner.next());
+		if (following?.isSideTrip && !step.isSideTrip) await learner.takeSideTrip(following.title);
+		else if (following) await learner.next();
 		counts.steps++;
 		counts.pressed += done.pressed;
 		counts.typed += done.typed;
