@@ -39,7 +39,7 @@ export const homeworkTexts: HomeworkTexts = {
 	send: '把链接发给学员，作业修改后要重发。收到作业文件后，拖到本页即可批改。',
 	inRoom: '课堂上的学员会收到作业，每做完一课就会自动提交。',
 	link: '作业链接',
-	language: (name) => `通过这个链接打开时，语言为${name}。`,
+	language: (name) => `链接打开后的语言：${name}。`,
 	marksFor: '查看哪次作业',
 	none: '只看课堂进度'
 };
