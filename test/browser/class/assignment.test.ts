@@ -222,7 +222,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await teacher.keyboard.press('Escape');
 
 	await row(teacher, 'Ana Lima').getByRole('button').click();
-	await press(teacher, `${t.marks.watch.nth(2)}: ${LESSON.title}`);
+	await press(teacher, `${t.marks.watch.one}: ${LESSON.title}`);
 	await teacher.getByText(t.marks.watch.title('Ana Lima')).waitFor();
 	await shows(teacher, 'mgr1', 'docker service scale web=6');
 	await site.picture(teacher, 'assignment/watch');
