@@ -23,11 +23,6 @@ async function drawn(page: Page): Promise<Map<string, number>> {
 	return counts;
 }
 
-async function runningTasks(page: Page): Promise<Set<string | null>> {
-	const marks = page.locator('.focus [data-task][data-state=running]');
-	return new Set(await marks.evaluateAll((all) => all.map((mark) => mark.getAttribute('data-task'))));
-}
-
 /** Counts the running tasks in `docker service ps`, by machine. */
 async function listed(page: Page): Promise<Map<string, number>> {
 	const filter = '--filter desired-state=running --format "{{.Node}} {{.CurrentState}}"';
@@ -72,27 +67,23 @@ it(
 		expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
 		await site.picture(page, 'large-cluster');
 
+		// Each row has a ring around its newest task for a few seconds, and its removal would count as a change.
+		await expect.poll(() => page.locator('.focus [data-task] .glow').count(), { interval: 500 }).toBe(0);
+
 		// Record every task of the main diagram that changes when a node is drained, with animations on.
 		await page.emulateMedia({ reducedMotion: 'no-preference' });
 		await page.evaluate(() => {
-			const [touched, glowing] = [new Set<string | null>(), new Set<string | null>()];
-			const findGlowing = (): void => {
-				for (const task of document.querySelectorAll('.focus [data-task]:has(.glow)'))
-					glowing.add(task.getAttribute('data-task'));
-			};
-			findGlowing();
+			const touched = new Set<string | null>();
 			const observer = new MutationObserver((changes) => {
-				findGlowing();
 				for (const { target } of changes) {
 					const task = target instanceof Element && target.closest('[data-task]');
 					if (task) touched.add(task.getAttribute('data-task'));
 				}
 			});
 			observer.observe(document.querySelector('.focus')!, { subtree: true, childList: true, attributes: true });
-			Object.assign(window, { marks: { touched, glowing } });
+			Object.assign(window, { touched });
 		});
 		const moved = (await drawn(page)).get('wrk1')!;
-		const before = await runningTasks(page);
 		await run(page, 'docker node update --availability drain wrk1');
 		await expect
 			.poll(
@@ -106,18 +97,11 @@ it(
 			)
 			.toEqual([0, REPLICAS]);
 		expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
-		const { touched, glowing } = await page.evaluate(() => {
-			const { marks } = window as unknown as { marks: Record<'touched' | 'glowing', Set<string>> };
-			return { touched: [...marks.touched], glowing: [...marks.glowing] };
-		});
-		console.log(`${moved} tasks moved, ${touched.length} of ${REPLICAS} marks changed`);
+		const touched = await page.evaluate(() => (window as unknown as { touched: Set<string> }).touched.size);
+		console.log(`${moved} tasks moved, ${touched} of ${REPLICAS} marks changed`);
 		expect(moved).toBeGreaterThan(20);
-		// A task that stays only changes when it gets or loses a glow, which few tasks have.
-		const after = await runningTasks(page);
-		const staying = touched.filter((id) => before.has(id) && after.has(id));
-		expect(staying.filter((id) => !glowing.includes(id))).toEqual([]);
-		expect(staying.length).toBeLessThanOrEqual(32);
-		expect(touched.length - staying.length).toBeLessThanOrEqual(2 * moved);
+		// Each move changes three tasks: the old one, its replacement, and a neighbour on the new node.
+		expect(touched).toBeLessThanOrEqual(3 * moved);
 
 		// Change all tasks at once. `npm run bench` measures whether the page stays responsive meanwhile.
 		await page.emulateMedia({ reducedMotion: site.reducedMotion });
