@@ -25,6 +25,11 @@
 		if (!link || new URL(link).host === new URL(siteAddress()).host) return t.notFromHome;
 		return isLocalAddress(link) ? t.localSite : undefined;
 	});
+	let sentences = $derived([
+		liveClass && t.inRoom,
+		(link || !liveClass) && t.send,
+		roster.plan.language && t.language(nameOf(roster.plan.language, settings.language))
+	]);
 
 	function setSite(text: string): void {
 		typed = text;
@@ -49,9 +54,5 @@
 		<Icon name={problem ? 'cut' : 'web'} size={18} />{problem ?? t.checkSite}
 	</p>
 {/if}
-<p>
-	<strong>{t.link}</strong><br />{liveClass ? t.inRoom : ''}
-	{link || !liveClass ? t.send : ''}
-	{roster.plan.language ? t.language(nameOf(roster.plan.language, settings.language)) : ''}
-</p>
+<p><strong>{t.link}</strong><br />{sentences.filter(Boolean).join(t.space)}</p>
 <ClassLink link={link ?? `${siteAddress()}#/class/${writePlan(roster.plan)}`} label={t.link} />
