@@ -111,6 +111,10 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 		due: new Date('2099-01-08T23:59').getTime()
 	});
 	await site.picture(teacher, 'assignment/set');
+	// Chinese has no space between sentences.
+	await chooseLanguage(teacher, 'zh-CN');
+	await teacher.getByText(chinese.homework.send + chinese.homework.language('英语')).waitFor();
+	await chooseLanguage(teacher, 'en');
 	await press(teacher, t.homework.title);
 
 	// Ana does the first step, skips the second, restarts the third, and reads the notes of the fourth.

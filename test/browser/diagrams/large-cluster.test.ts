@@ -67,7 +67,7 @@ it(
 		expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
 		await site.picture(page, 'large-cluster');
 
-		// Each row has a ring around its newest task for a few seconds, and its removal would count as a change.
+		// A row's newest task has a ring for a few seconds. Wait for the rings to go, so that they don't count as changes.
 		await expect.poll(() => page.locator('.focus [data-task] .glow').count(), { interval: 500 }).toBe(0);
 
 		// Record every task of the main diagram that changes when a node is drained, with animations on.
@@ -100,7 +100,7 @@ it(
 		const touched = await page.evaluate(() => (window as unknown as { touched: Set<string> }).touched.size);
 		console.log(`${moved} tasks moved, ${touched} of ${REPLICAS} marks changed`);
 		expect(moved).toBeGreaterThan(20);
-		// Each move changes three tasks: the old one, its replacement, and a neighbour on the new node.
+		// Each move changes the old task and its replacement, and may shift a neighbour on the new node.
 		expect(touched).toBeLessThanOrEqual(3 * moved);
 
 		// Change all tasks at once. `npm run bench` measures whether the page stays responsive meanwhile.

@@ -45,8 +45,6 @@ export const homeworkTexts = {
 	inRoom: 'Learners in the room get the homework, and each lesson that they finish is handed in by itself.',
 	link: 'Homework link',
 	language: (name: string): string => `The link opens in ${name}.`,
-	/** What stands between two sentences. */
-	space: ' ',
 	marksFor: 'Show the marks for',
 	none: 'No homework'
 };

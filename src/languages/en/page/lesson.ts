@@ -56,7 +56,7 @@ export const lesson = {
 		state: { todo: 'To do:', underWay: 'In progress:', done: 'Goal reached:' },
 		waiting: (seconds: number): string => `If nothing changes, you'll reach this goal in ${seconds} s.`,
 		notYet: 'Not yet:',
-		/** What stands between two sentences. */
+		/** Separator between sentences. */
 		space: ' ',
 		inVain: "Waiting won't change this.",
 		/** @param machine the machine's name, or '' for a fault */

@@ -40,7 +40,6 @@ export const homeworkTexts: HomeworkTexts = {
 	inRoom: '课堂上的学员会收到作业，每做完一课就会自动提交。',
 	link: '作业链接',
 	language: (name) => `链接打开后的语言：${name}。`,
-	space: '',
 	marksFor: '查看哪次作业',
 	none: '只看课堂进度'
 };

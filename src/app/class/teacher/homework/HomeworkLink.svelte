@@ -54,5 +54,5 @@
 		<Icon name={problem ? 'cut' : 'web'} size={18} />{problem ?? t.checkSite}
 	</p>
 {/if}
-<p><strong>{t.link}</strong><br />{sentences.filter(Boolean).join(t.space)}</p>
+<p><strong>{t.link}</strong><br />{sentences.filter(Boolean).join(settings.t.goals.space)}</p>
 <ClassLink link={link ?? `${siteAddress()}#/class/${writePlan(roster.plan)}`} label={t.link} />
