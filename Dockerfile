@@ -1,5 +1,5 @@
 # The site, served by nginx. docs/publishing.md says how to deploy it.
-FROM node:22-slim AS build
+FROM node:26-slim AS build
 WORKDIR /swarmlab
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit

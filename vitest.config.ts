@@ -30,9 +30,8 @@ export default defineConfig({
 		maxWorkers: '100%',
 		// Load the simulation only once per process. Tests must restore any global or module state that they change.
 		isolate: false,
-		execArgv: ['--require', resolve('test/optimize-later.cjs')],
 		// Cache compiled modules, because compiling the simulation would dominate short runs.
-		experimental: { fsModuleCache: true },
+		fsModuleCache: true,
 		sequence: { sequencer: LongestFirst },
 
 		// Lets test programs import the package by its name.
@@ -41,15 +40,18 @@ export default defineConfig({
 		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
 			// The browser test leaves a core idle, so `npm test` runs it in parallel with the quick tests.
-			{ plugins: [native], test: { ...IN_BROWSER, name: 'page', include: MAIN_PATHS, tags, maxWorkers: '100%' } },
 			{
-				extends: true,
+				extends: false,
+				plugins: [native],
+				test: { ...IN_BROWSER, name: 'page', include: MAIN_PATHS, tags, maxWorkers: '100%' }
+			},
+			{
 				test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: ['test/browser/**', LONG, PUBLIC, SHARED] }
 			},
-			{ extends: true, test: { name: 'long', include: [LONG], exclude: [CLIENT_28] } },
-			{ extends: true, test: { name: 'client-28', include: [CLIENT_28] } },
-			{ extends: true, test: { name: 'public', include: [PUBLIC] } },
-			{ extends: true, test: { name: 'shared', include: [SHARED] } }
+			{ test: { name: 'long', include: [LONG], exclude: [CLIENT_28] } },
+			{ test: { name: 'client-28', include: [CLIENT_28] } },
+			{ test: { name: 'public', include: [PUBLIC] } },
+			{ test: { name: 'shared', include: [SHARED] } }
 		]
 	}
 });

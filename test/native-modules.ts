@@ -52,7 +52,7 @@ function compileFile(source: string): void {
 	const [from, to] = [join(PROJECT, source), compiledPath(source)];
 	const text = readFileSync(from, 'utf8');
 	if (source.endsWith('.json')) return replaceFile(to, text);
-	const { code, map, errors } = transformSync(from, text, { target: 'node20.19', sourcemap: true });
+	const { code, map, errors } = transformSync(from, text, { target: 'node26', sourcemap: true });
 	if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
 	const renamed = code.replace(/((?:from |import |import\()(["`])\.(?:(?!\2).)*)\.ts(?=\2)/g, '$1.mjs');
 	replaceFile(`${to}.map`, JSON.stringify({ ...map, sources: [relative(dirname(to), from)] }));

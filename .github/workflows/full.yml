@@ -18,15 +18,11 @@ jobs:
     # Not ubuntu-latest, because newer versions of Ubuntu replace GNU's coreutils.
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 26]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       # Each runner comes with Google Chrome, which the tests find.
@@ -42,7 +38,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run check
@@ -63,7 +59,7 @@ jobs:
     timeout-minutes: 120
     # As root on Debian, the tests install the programs that they need. The lab also makes namespaces, and mounts overlays in /tmp.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g ${{ startsWith(matrix.suite, 'lab') && '--privileged --volume /tmp' || '' }}
     strategy:
       fail-fast: false

@@ -25,7 +25,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # macOS has bash 3.2 and BSD's tools. In CI, a test that can't run counts as failed.
       - if: runner.os == 'macOS'

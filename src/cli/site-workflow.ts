@@ -31,7 +31,8 @@ const UPGRADES = [
 	['deploy-pages@v4', 'deploy-pages@v5'],
 	['configure-pages@v6\n      - name: Write', `configure-pages@v6\n${ADVICE}      - name: Write`],
 	['base_url }}\n        run:', `base_url }}\n${REPOSITORY}        run:`],
-	['--url "$SWARMLAB_URL"\n', '--url "$SWARMLAB_URL" --repository "$SWARMLAB_REPOSITORY"\n']
+	['--url "$SWARMLAB_URL"\n', '--url "$SWARMLAB_URL" --repository "$SWARMLAB_REPOSITORY"\n'],
+	['node-version: 24\n', 'node-version: 26\n']
 ] as const;
 
 /**
@@ -70,7 +71,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - id: pages
         uses: actions/configure-pages@v6

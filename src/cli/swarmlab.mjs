@@ -5,8 +5,8 @@ async function run() {
 	const { existsSync } = await import('node:fs');
 	const { enableCompileCache } = await import('node:module');
 	const isInProject = existsSync(new URL('main.ts', import.meta.url));
-	// Speed up later runs with Node's compile cache, where available.
-	if (enableCompileCache) enableCompileCache();
+	// Speed up later runs with Node's compile cache.
+	enableCompileCache();
 	// Ignore a closed pipe, as in `swarmlab exec | head`.
 	process.stdout.on('error', (error) => {
 		if (error.code !== 'EPIPE') throw error;
@@ -18,9 +18,8 @@ async function run() {
 
 // Report failure if the process exits before the command finishes.
 process.exitCode = 1;
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major > 20 || (major === 20 && minor >= 19)) void run();
+if (parseInt(process.versions.node) >= 26) void run();
 else
 	console.error(
-		`Swarmlab needs Node.js 20.19 or newer, but this is ${process.versions.node}. You can get it from https://nodejs.org.`
+		`Swarmlab needs Node.js 26 or newer, but this is ${process.versions.node}. You can get it from https://nodejs.org.`
 	);

@@ -28,7 +28,7 @@ export async function compile(entry) {
 			cwd: PROJECT,
 			platform: 'node',
 			logLevel: 'silent',
-			transform: { target: 'node20.19' },
+			transform: { target: 'node26' },
 			// The two Vite plugins resolve dynamic imports whose path includes a language variable.
 			plugins: [inPlace(sources), viteDynamicImportVarsPlugin(), viteImportGlobPlugin({ root: PROJECT })],
 			output: { dir, entryFileNames: 'entry.mjs', chunkFileNames: '[name]-[hash].mjs' }

@@ -2,7 +2,6 @@
 // Builds the site into `dist`, unless it's up to date. `npm start` and the tests run this first. With `--draft`, it leaves out
 // what a first visit doesn't need, and the next run without that flag only adds the rest. With `--only-finish`, it never
 // begins a new build.
-import { setFlagsFromString } from 'node:v8';
 import { compile } from './compile.mjs';
 import { siteStamp } from './site-stamp.mjs';
 
@@ -29,8 +28,6 @@ async function buildSite() {
 	// Skip Vite's compatibility check for its native config loader, which takes seconds.
 	process.env['VITE_CONFIG_NATIVE_IGNORE_WARNING'] = 'true';
 	process.env['SWARMLAB_DRAFT'] = isDraft ? '1' : '';
-	// A draft's code only runs for seconds, so optimizing it as eagerly as Node 20 does costs more than it saves.
-	if (isDraft && process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=500000');
 	const { build } = await import('vite');
 	await build({ logLevel: 'warn', build: { reportCompressedSize: false } });
 	(isDraft ? draft : whole).save('dist');

@@ -63,8 +63,7 @@ async function play(visit: Visit): Promise<void> {
 }
 
 async function expectNoJump(visit: Visit): Promise<void> {
-	let release!: () => void;
-	const released = new Promise<void>((resolve) => (release = resolve));
+	const { promise: released, resolve: release } = Promise.withResolvers<void>();
 	await visit.page.route('**/embed.js', (route) => released.then(() => route.continue()));
 	const places = (): Promise<number[]> =>
 		visit.content.evaluate(async (root) => {

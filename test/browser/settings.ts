@@ -14,5 +14,5 @@ export const IN_BROWSER = {
 	hookTimeout: 120_000,
 	// Load Playwright and the lessons only once per process.
 	isolate: false,
-	experimental: { fsModuleCache: true }
+	fsModuleCache: true
 };

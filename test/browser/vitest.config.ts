@@ -16,9 +16,8 @@ export default defineConfig({
 		root: '.',
 		...IN_BROWSER,
 		projects: [
-			{ extends: true, test: { name: 'main', include: MAIN_PATHS, maxWorkers: 2, sequence: { groupOrder: 0 } } },
+			{ test: { name: 'main', include: MAIN_PATHS, maxWorkers: 2, sequence: { groupOrder: 0 } } },
 			{
-				extends: true,
 				test: {
 					name: 'others',
 					include: ['test/browser/**/*.test.ts'],
@@ -29,7 +28,6 @@ export default defineConfig({
 				}
 			},
 			{
-				extends: true,
 				test: { name: 'alone', include: ALONE, maxWorkers: byTier(2, 1), sequence: { groupOrder: 2 } }
 			}
 		]

@@ -1,5 +1,5 @@
 // Tests which file is graded when a learner hands in several for one lesson. Replays are faked, and confirm whatever a file claims.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readCode, writeCode } from '../../src/classroom/progress/code.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
@@ -111,7 +111,7 @@ const randomFiles = fc.array(
 	}
 );
 
-it("each lesson has its best file's points, so another file never lowers a mark, and their order doesn't matter", () => {
+it("each lesson has its best file's points, so another file never lowers a mark, and their order doesn't matter", async () => {
 	const counts = { files: 0, newestIsWorse: 0, late: 0 };
 	const property = fc.property(randomFiles, (all) => {
 		const results = new Map<Report, Record<string, ReplayResult>>();
@@ -159,7 +159,7 @@ it("each lesson has its best file's points, so another file never lowers a mark,
 		}
 		counts.files += reports.length;
 	});
-	fc.assert(property, { seed: Number(process.env['SEED'] ?? 1), numRuns: byTier(100, 5000) });
+	await fc.assert(property, { seed: Number(process.env['SEED'] ?? 1), numRuns: byTier(100, 5000) });
 	console.log(
 		`${counts.files} files, ${counts.newestIsWorse} lessons whose newest file isn't the best, ${counts.late} late rows`
 	);
@@ -214,7 +214,7 @@ it("the teacher's mark only needs another look if a file that came afterwards co
 	expect(added.map(statusWith)).toEqual(['graded', 'look', 'look']);
 });
 
-it('the points and the reasons for lost points add up to full marks', () => {
+it('the points and the reasons for lost points add up to full marks', async () => {
 	const seen = new Set<string>();
 	const some = fc.subarray(STEPS);
 	const lessons = LESSONS.map((lesson) => ({ ...lesson, steps: lesson.steps.slice(0, 3) }));
@@ -224,7 +224,7 @@ it('the points and the reasons for lost points add up to full marks', () => {
 		expect(losses.reduce((sum, { points }) => sum + points, mark.points!)).toBeCloseTo(20, 5);
 		for (const { why } of losses) seen.add(why);
 	});
-	fc.assert(property, { seed: 1 });
+	await fc.assert(property, { seed: 1 });
 	expect([...seen].sort()).toEqual(['assisted', 'skipped', 'unconfirmed', 'undone']);
 });
 

@@ -45,12 +45,12 @@ it('--json=true and --json=false switch the output format', async () => {
 	expect((await swarmlab('drill', 'package.json', '--json=false')).stdout).toMatch(/^package\.json:\d+: error/m);
 });
 
-it.each(['18.20.8', '20.9.0'])('on Node.js %s, the error names the required version', (version) => {
+it.each(['20.19.0', '24.22.0'])('on Node.js %s, the error names the required version', (version) => {
 	const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
 	expect(
 		spawnSync(process.execPath, ['--import', pretend, 'src/cli/swarmlab.mjs'], { encoding: 'utf8' })
 	).toMatchObject({
 		status: 1,
-		stderr: expect.stringContaining(`needs Node.js 20.19 or newer, but this is ${version}.`)
+		stderr: expect.stringContaining(`needs Node.js 26 or newer, but this is ${version}.`)
 	});
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { SharedSwarm } from '../../src/cli/connect/shared-swarm.ts';
 import { connect } from '../../src/cli/real/connect.ts';
@@ -33,9 +33,9 @@ const LINES = [
 ];
 
 /** Returns a generator of field values, each containing a fake password that the test can search for. */
-function planter(choices: Iterator<number, number>): { text(field: string): string; fields: string[] } {
+function planter(choices: Iterator<number, undefined>): { text(field: string): string; fields: string[] } {
 	const fields: string[] = [];
-	const pick = <T>(all: readonly T[]): T => all[choices.next().value % all.length]!;
+	const pick = <T>(all: readonly T[]): T => all[choices.next().value! % all.length]!;
 	const text = (field: string): string => {
 		const form = pick(FORMS);
 		// Lowercase letters after `--` would be read as an option's name.
@@ -47,9 +47,9 @@ function planter(choices: Iterator<number, number>): { text(field: string): stri
 
 async function check(runs: number, leaksOf: (text: (field: string) => string) => Promise<string>): Promise<void> {
 	const planted: string[] = [];
-	const choices = fc.noShrink(fc.noBias(fc.infiniteStream(fc.nat(9999))));
+	const choices = fc.noShrink(fc.noBias(fc.iterator(fc.nat(9999))));
 	await fc.assert(
-		fc.asyncProperty(choices, async (stream) => {
+		fc.property(choices, async (stream) => {
 			const { text, fields } = planter(stream);
 			engine.answers = swarmAnswers(text);
 			expect((await leaksOf(text)).match(ANY_MARKER) ?? []).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
@@ -21,14 +21,14 @@ it('no workflow uses an action that needs Node.js 20', () => {
 	for (const [line, name, version] of used) expect(Number(version), line).toBeGreaterThanOrEqual(OLDEST[name!]!);
 });
 
-it('recognises the workflow from 0.3.0 as ours, unless its author has changed it', () => {
+it('recognises the workflow from 0.3.0 as ours, unless its author has changed it', async () => {
 	const old = readFileSync('test/testdata/workflow-0.3.0.txt', 'utf8');
 	const now = pagesWorkflow(['./lessons']);
 	const ownLine = fc.option(fc.record({ at: fc.nat(50), text: fc.constantFrom('# Mine', '', '  - run: make') }), {
 		freq: 2
 	});
 	const numRuns = 100;
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.constantFrom(old, now), fc.constantFrom('\n', '\r\n'), ownLine, (text, newline, own) => {
 			const lines = text.split('\n');
 			if (own) lines.splice(own.at, 0, own.text);

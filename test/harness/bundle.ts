@@ -19,7 +19,7 @@ export async function bundle(entry: string, plugins: readonly Plugin[] = []): Pr
 			build: {
 				ssr: true,
 				outDir,
-				target: 'node20.19',
+				target: 'node26',
 				rolldownOptions: { input: entry, output: { entryFileNames: 'bundle.mjs', codeSplitting: false } }
 			}
 		});

@@ -31,13 +31,15 @@ const running = new Set<ChildProcess>();
 /** Runs a script with Node. If it fails, prints its output and exits. */
 async function check(name: string, args: readonly string[]): Promise<string> {
 	const start = process.uptime();
-	const options = ['--max-semi-space-size=128', '--require=./test/optimize-later.cjs'];
 	const env = {
 		...process.env,
 		VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true',
 		...(lessons.length > 0 && { LESSON: lessons.join() })
 	};
-	const child = spawn(process.execPath, [...options, ...args], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+	const child = spawn(process.execPath, ['--max-semi-space-size=128', ...args], {
+		env,
+		stdio: ['ignore', 'pipe', 'pipe']
+	});
 	let output = '';
 	for (const stream of [child.stdout, child.stderr])
 		stream.setEncoding('utf8').on('data', (text: string) => (output += text));

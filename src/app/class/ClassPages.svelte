@@ -31,7 +31,7 @@
 
 {#if texts && !isSecret}
 	{#if helpId !== undefined}
-		{@const request = OPEN_REQUEST.current}
+		{const request = $derived(OPEN_REQUEST.current)}
 		{#if request}<request.default id={helpId} />{/if}
 	{:else if classLink}<Join link={classLink} />{:else if roster.isRestored}<ClassPage {planId} />{/if}
 {/if}

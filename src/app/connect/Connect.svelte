@@ -67,7 +67,7 @@
 {/snippet}
 
 {#snippet explanation()}
-	{#if session && views}<div class="happened" use:withoutTerms>
+	{#if session && views}<div class="happened" {@attach withoutTerms}>
 			<views.Explanation {session} hasMoments={false} />
 		</div>{/if}
 {/snippet}
@@ -93,14 +93,15 @@
 			aria-label={`${settings.t.top.theme.label}: ${settings.t.top.theme[settings.colorScheme]}`}
 			title={settings.t.top.theme.label}
 			onclick={() => settings.setTheme(settings.colorScheme === 'dark' ? 'light' : 'dark')}
-			><Icon name={settings.colorScheme === 'dark' ? 'moon' : 'sun'} /></button
 		>
+			<Icon name={settings.colorScheme === 'dark' ? 'moon' : 'sun'} />
+		</button>
 	</header>
 	<p class="real">
-		<Icon name="bolt" size={15} /><span
-			><strong>{t.banner}</strong>
-			{app.localShells.length > 0 ? t.localShells(app.localShells) : session && t.bannerText}</span
-		>
+		<Icon name="bolt" size={15} /><span>
+			<strong>{t.banner}</strong>
+			{app.localShells.length > 0 ? t.localShells(app.localShells) : session && t.bannerText}
+		</span>
 	</p>
 	<div role="status">
 		{#if app.link.state === 'lost'}
@@ -130,11 +131,15 @@
 			</div>
 		{/if}
 		{#if notices.note}
-			<div class="note" class:bad={notices.note.tone === 'bad'}>
+			<div class={['note', { bad: notices.note.tone === 'bad' }]}>
 				<p><strong>{notices.note.title}</strong> {notices.note.text}</p>
-				<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => (notices.note = undefined)}
-					><Icon name="cross" size={14} /></button
+				<button
+					class="icon-button"
+					aria-label={settings.t.recording.dismiss}
+					onclick={() => (notices.note = undefined)}
 				>
+					<Icon name="cross" size={14} />
+				</button>
 			</div>
 		{/if}
 	</div>
@@ -142,9 +147,9 @@
 		{#if !isWide}
 			<nav aria-label={settings.t.pane.views}>
 				{#each panes as name (name)}
-					<button aria-current={pane === name ? 'page' : undefined} onclick={() => (workspace.area = name)}
-						>{settings.t.pane[name]}</button
-					>
+					<button aria-current={pane === name ? 'page' : undefined} onclick={() => (workspace.area = name)}>
+						{settings.t.pane[name]}
+					</button>
 				{/each}
 			</nav>
 		{/if}

@@ -45,9 +45,9 @@
 		{#each chapters as { title, lessons } (title)}
 			<optgroup label={title}>
 				{#each lessons as lesson (lesson.id)}
-					<option value={lesson.id} disabled={lesson.missing.length > 0}
-						>{lesson.title}{lesson.missing.length > 0 ? ` (${t.needs(lesson.missing)})` : ''}</option
-					>
+					<option value={lesson.id} disabled={lesson.missing.length > 0}>
+						{lesson.title}{lesson.missing.length > 0 ? ` (${t.needs(lesson.missing)})` : ''}
+					</option>
 				{/each}
 			</optgroup>
 		{/each}

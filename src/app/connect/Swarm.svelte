@@ -25,11 +25,15 @@
 
 <div class="bar">
 	<DiagramTabs names={app.names} />
-	<button class="button ghost small" aria-pressed={settings.asText} onclick={() => settings.setAsText(!settings.asText)}
-		>{settings.t.diagram.asText}</button
+	<button
+		class="button ghost small"
+		aria-pressed={settings.asText}
+		onclick={() => settings.setAsText(!settings.asText)}
 	>
+		{settings.t.diagram.asText}
+	</button>
 </div>
-<div class="swarm" class:managers={workspace.focus === 'raft'} use:withoutTerms>
+<div class={['swarm', { managers: workspace.focus === 'raft' }]} {@attach withoutTerms}>
 	<views.Diagrams {session} isStage hasBar={false} onmachine={openTerminal} />
 </div>
 

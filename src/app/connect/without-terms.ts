@@ -2,10 +2,10 @@
 const TERM = /(?:,? (?:in )?|^)term 0\b|[，在]?任期 0(?: 的)? ?/g;
 
 /**
- * Svelte action that removes mentions of "term 0" from an element's text and labels. Docker's API doesn't expose the
+ * Svelte attachment that removes mentions of "term 0" from an element's text and labels. Docker's API doesn't expose the
  * Raft term, so it's always 0 for a real swarm.
  */
-export function withoutTerms(around: HTMLElement): { destroy(): void } {
+export function withoutTerms(around: HTMLElement): () => void {
 	const clean = (node: Node): void => {
 		if (node instanceof Text) {
 			if (node.data.includes(' 0')) {
@@ -28,5 +28,5 @@ export function withoutTerms(around: HTMLElement): { destroy(): void } {
 	});
 	clean(around);
 	observer.observe(around, { subtree: true, childList: true, characterData: true, attributeFilter: ['aria-label'] });
-	return { destroy: () => observer.disconnect() };
+	return () => observer.disconnect();
 }

@@ -123,8 +123,7 @@
 
 <section
 	id="editor"
-	class:touch={settings.touch}
-	class:dragged={isDraggedOver}
+	class={{ touch: settings.touch, dragged: isDraggedOver }}
 	aria-label={settings.t.editor.name}
 	bind:contentRect={box}
 	ondragovercapture={drag}
@@ -137,7 +136,7 @@
 		<FileTabs {files} />
 		<span class="status">{status}</span>
 		{#if file && text}
-			{@const { name } = file}
+			{const { name } = $derived(file)}
 			<button
 				type="button"
 				class="icon-button recedes"
@@ -162,7 +161,7 @@
 			</p>
 		{/if}
 		{#if file && refusal}
-			{@const shown = file}
+			{const shown = $derived(file)}
 			<p class="warning">
 				<span>{refusal}</span>
 				{#if draft !== undefined}
@@ -176,7 +175,7 @@
 	{:else if text !== undefined}
 		{#key file}<FileText {session} {file} {text} ontoolong={() => (importError = t.tooLong)} />{/key}
 	{:else if file.seen}
-		{@const { seen } = file}
+		{const seen = $derived(file.seen)}
 		<p class="instead" role="status">
 			{#if seen.kind === 'unreadable'}
 				{t.unreadable(file.path, seen.why)}

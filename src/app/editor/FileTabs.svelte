@@ -44,8 +44,8 @@
 {#if files.tabs.length > 0}
 	<ul aria-label={t.openFiles}>
 		{#each files.tabs as tab (locationKey(tab))}
-			{@const isShown = tab === files.shown}
-			<li class:shown={isShown} {@attach isShown && inView}>
+			{const isShown = $derived(tab === files.shown)}
+			<li class={{ shown: isShown }} {@attach isShown && inView}>
 				{#snippet label()}
 					{labelOf(tab)}{#if tab.draft !== undefined && tab.refusal}<span class="unsaved">{t.notSaved}</span>{/if}
 				{/snippet}

@@ -140,7 +140,7 @@
 	onfocusin={() => (session.terminals.isBehindEditor = true)}
 	onfocusout={() => queueMicrotask(() => session.files.saveNow())}
 ></div>
-<p class="hint" class:visually-hidden={settings.hasTouch && !isVi} id={hintId}>
+<p class={['hint', { 'visually-hidden': settings.hasTouch && !isVi }]} id={hintId}>
 	{isVi ? t.vimKeys(':wq', ':q!') : t.leave}
 </p>
 <ProblemList

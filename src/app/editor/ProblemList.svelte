@@ -28,13 +28,13 @@
 
 <p class="visually-hidden" role="status">{spoken}</p>
 {#if problems.length > 0}
-	<div class="notes" class:open={isOpen}>
+	<div class={['notes', { open: isOpen }]}>
 		<ul class="problems" aria-label={t.problems}>
 			{#each isOpen ? problems : problems.slice(0, 1) as problem, i (i)}
 				<li>
 					<button type="button" class="problem" onclick={() => onchoose(problem)}>
 						<span>
-							<b class:error={problem.level === 'error'}>{t.at(t.levels[problem.level], problem.line)}</b>
+							<b class={{ error: problem.level === 'error' }}>{t.at(t.levels[problem.level], problem.line)}</b>
 							{#if problem.docker}<samp lang="en">{problem.docker}</samp>{/if}
 							{problem.text}
 						</span>
@@ -52,8 +52,9 @@
 			aria-label={t.allProblems(problems.length)}
 			title={t.allProblems(problems.length)}
 			onclick={() => (isOpen = !isOpen)}
-			>{#if problems.length > 1 && !isOpen}+{problems.length - 1}{/if}<Icon name="chevron-down" size={14} /></button
 		>
+			{#if problems.length > 1 && !isOpen}+{problems.length - 1}{/if}<Icon name="chevron-down" size={14} />
+		</button>
 	</div>
 {/if}
 

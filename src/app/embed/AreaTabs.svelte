@@ -25,9 +25,9 @@
 
 <div class="parts" role="tablist" tabindex="-1" aria-label={t.views} onkeydown={arrows}>
 	{#each parts as part (part)}
-		<button role="tab" aria-selected={part === shown} tabindex={part === shown ? 0 : -1} onclick={() => onchoose(part)}
-			>{t[part]}</button
-		>
+		<button role="tab" aria-selected={part === shown} tabindex={part === shown ? 0 : -1} onclick={() => onchoose(part)}>
+			{t[part]}
+		</button>
 	{/each}
 </div>
 

@@ -94,21 +94,21 @@
 <svelte:window onkeydown={onkey} bind:innerWidth={width} bind:innerHeight={height} />
 
 {#snippet onward()}
-	<a class="button next" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}
-		>{t.fullPage}<Icon name="expand" size={14} /></a
-	>
+	<a class="button next" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}>
+		{t.fullPage}<Icon name="expand" size={14} />
+	</a>
 {/snippet}
 
 {#snippet notes()}
 	<StorageNotice />
 	{#if notices.note}
-		{@const { tone, title, text, action } = notices.note}
-		<div class="note" class:bad={tone === 'bad'} role={action ? 'status' : 'alert'}>
+		{const { tone, title, text, action } = $derived(notices.note)}
+		<div class={['note', { bad: tone === 'bad' }]} role={action ? 'status' : 'alert'}>
 			<p><strong>{title}</strong> {text}</p>
 			{#if action}<button class="button small" onclick={action.run}>{action.text}</button>{/if}
-			<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => (notices.note = undefined)}
-				><Icon name="cross" size={14} /></button
-			>
+			<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => (notices.note = undefined)}>
+				<Icon name="cross" size={14} />
+			</button>
 		</div>
 	{/if}
 	<!--
@@ -121,16 +121,16 @@
 
 {#snippet lab()}
 	<Header {app}>
-		<WithSession {session}
-			>{#snippet children(session)}
+		<WithSession {session}>
+			{#snippet children(session)}
 				{#if views && !hasTimeButtons}<views.SkipWait {session} />
 					{#if session.facts.pastView && !session.facts.isCopy}
-						<button class="button small" onclick={() => void session.time.toNow()}
-							>{settings.t.timeMachine.toNow}</button
-						>
+						<button class="button small" onclick={() => void session.time.toNow()}>
+							{settings.t.timeMachine.toNow}
+						</button>
 					{/if}{/if}
-			{/snippet}</WithSession
-		>
+			{/snippet}
+		</WithSession>
 		{#if hasChoice && isNarrow}
 			<button
 				class="icon-button"
@@ -138,23 +138,24 @@
 				title={settings.t.pane.diagram}
 				aria-pressed={shown === 'diagram'}
 				onclick={() => (workspace.area = shown !== 'diagram' ? 'diagram' : lesson ? 'lesson' : 'terminal')}
-				><Icon name="replicas" /></button
 			>
+				<Icon name="replicas" />
+			</button>
 		{:else if hasChoice && shown !== 'both'}<AreaTabs {parts} {shown} onchoose={choose} />{/if}
 	</Header>
 	{@render notes()}
 	{#if isDrill}
-		{@const drill = DRILL_PAGE.current}
+		{const drill = $derived(DRILL_PAGE.current)}
 		{#if drill}<drill.default />{/if}
 	{:else if lessonNav.watch && WATCH.loaded}
-		{@const embed = { isReadOnly: options.readonly, isSeen: isSeen(), view: options.view }}
+		{const embed = $derived({ isReadOnly: options.readonly, isSeen: isSeen(), view: options.view })}
 		<main>
 			{#key lessonNav.watch}<WATCH.loaded.Watch {embed} />{/key}
 		</main>
 	{:else}
-		<main class:puzzle={hasSmallTerminal && lesson}>
-			<WithSession {session}
-				>{#snippet children(session)}
+		<main class={{ puzzle: hasSmallTerminal && lesson }}>
+			<WithSession {session}>
+				{#snippet children(session)}
 					{#snippet text()}
 						<Lesson {session} frame={{ ...app.range, isWatched: options.readonly, onward }} />
 					{/snippet}
@@ -178,21 +179,21 @@
 						{#if lesson}<TextColumn bind:this={column}>{@render text()}</TextColumn>{/if}
 						<Cluster {app} {session} {views} {shown} {hasTimeBar} />
 					{/if}
-				{/snippet}</WithSession
-			>
+				{/snippet}
+			</WithSession>
 		</main>
 	{/if}
 {/snippet}
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-<div class="embed" class:panel={app.isPost} class:readonly={options.readonly} onclick={follow}>
+<div class={['embed', { panel: app.isPost, readonly: options.readonly }]} onclick={follow}>
 	<Announcements />
 	{#if app.isPost}<Panel {app} {notes} />{:else}{@render lab()}{/if}
 </div>
 
 {#if workspace.keysOpen}
-	{@const keys = KEYS_PANEL.current}
-	{@const words = KEYS_TEXTS[settings.language].current}
+	{const keys = $derived(KEYS_PANEL.current)}
+	{const words = $derived(KEYS_TEXTS[settings.language].current)}
 	{#if keys && words}<keys.default t={words.keys} />{/if}
 {/if}
 

@@ -22,14 +22,14 @@
 	<span class="space"></span>
 	{@render children()}
 	{#if app.options.drill}
-		{#if session && !app.notices.note?.action}<button class="button small" onclick={() => void app.showDrill()}
-				>{t.report}</button
-			>{/if}
+		{#if session && !app.notices.note?.action}<button class="button small" onclick={() => void app.showDrill()}>
+				{t.report}
+			</button>{/if}
 	{:else if controls.has('reset') && !app.isGuest}<ResetButton />{/if}
 	{#if controls.has('share') && session}<ShareButton />{/if}
-	<a class="button ghost small" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}
-		><Icon name="expand" /><span>{t.fullPage}</span></a
-	>
+	<a class="button ghost small" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}>
+		<Icon name="expand" /><span>{t.fullPage}</span>
+	</a>
 </header>
 
 <style>

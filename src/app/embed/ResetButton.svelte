@@ -15,9 +15,9 @@
 	let isAsking = $state(false);
 </script>
 
-<button class="button ghost small" title={t.resetWhat} disabled={!app.session} onclick={() => (isAsking = true)}
-	><Icon name="again" />{label ?? t.reset}</button
->
+<button class="button ghost small" title={t.resetWhat} disabled={!app.session} onclick={() => (isAsking = true)}>
+	<Icon name="again" />{label ?? t.reset}
+</button>
 {#if isAsking}
 	<Dialog
 		title={question ?? t.resetTitle}

@@ -37,6 +37,6 @@
 	}
 </script>
 
-<button class="button ghost small" title={t.shareWhat} disabled={!app.session} onclick={() => void copy()}
-	><Icon name="link" /><span>{t.share}</span></button
->
+<button class="button ghost small" title={t.shareWhat} disabled={!app.session} onclick={() => void copy()}>
+	<Icon name="link" /><span>{t.share}</span>
+</button>

@@ -43,8 +43,10 @@
 					aria-label={`${index + 1}. ${title}, ${t.state[state]}`}
 					{title}
 					aria-current={state === 'here' ? 'step' : undefined}
-					onclick={() => void lessonNav.goToStep(index)}><StepCell {state} size={17} /></button
+					onclick={() => void lessonNav.goToStep(index)}
 				>
+					<StepCell {state} size={17} />
+				</button>
 			</li>
 		{/each}
 	</ol>

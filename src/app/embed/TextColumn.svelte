@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
+	import { fromAction } from 'svelte/attachments';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { watchQuestions } from './questions.ts';
 
@@ -42,7 +43,11 @@
 	}
 </script>
 
-<div class="text {shownWidth}" bind:this={column} use:watchQuestions={{ makeRoom: () => void makeRoom(), answered }}>
+<div
+	class="text {shownWidth}"
+	bind:this={column}
+	{@attach fromAction(watchQuestions, () => ({ makeRoom: () => void makeRoom(), answered }))}
+>
 	{@render children()}
 </div>
 

@@ -61,7 +61,7 @@
 				{/if}
 				<Explanation {entry} {words} heading="h4">
 					{#snippet command({ node, text })}
-						<pre class:uncopyable={entry.uncopyable.includes(text)}><span>{`${node}$ `}</span>{withPlaceholders(
+						<pre class={{ uncopyable: entry.uncopyable.includes(text) }}><span>{`${node}$ `}</span>{withPlaceholders(
 								text
 							)}</pre>
 					{/snippet}

@@ -40,10 +40,10 @@
 
 <section id="lesson" tabindex="-1" aria-label={errors?.words.title}>
 	{#if errors}
-		{@const { words } = errors}
+		{const { words } = $derived(errors)}
 		<a href="{errorsPage(settings.language)}#{session.errorEntry}">{words.all}</a>
 		{#if entry}
-			{@const { id, uncopyable } = entry}
+			{const { id, uncopyable } = $derived(entry)}
 			<h2>{entry.text.title}</h2>
 			<Message message={entry.messages[0]!} />
 			<p>{words.example}</p>
@@ -53,17 +53,17 @@
 			</details>
 			<Explanation {entry} {words} heading="h3" page={errorsPage(settings.language)}>
 				{#snippet command(shown)}
-					{@const { node, text } = shown}
-					{@const index = cards.indexOf(shown)}
+					{const { node, text } = $derived(shown)}
+					{const index = $derived(cards.indexOf(shown))}
 					{#if index < 0}<code>{node}$ {text}</code>
 					{:else}
-						<div class:uncopyable={uncopyable.includes(text)}>
+						<div class={{ uncopyable: uncopyable.includes(text) }}>
 							<Command {session} id="{id}/{index}" {node} {text} run={runs?.get(index)} />
 						</div>
 					{/if}
 				{/snippet}
 				{#snippet change(shown)}
-					{@const files = FILE_CARDS.current}
+					{const files = $derived(FILE_CARDS.current)}
 					{#if files}<files.FileChangeCard {session} change={shown} />{/if}
 				{/snippet}
 				{#snippet lesson(step)}

@@ -50,7 +50,7 @@
 	{#if cases.length > 0}
 		<svelte:element this={heading} class="heading">{words.cases}</svelte:element>
 		{#each cases as errorCase, i (i)}
-			{@const isOpen = hasOneWay || (page !== '' && errorCase.isExample)}
+			{const isOpen = $derived(hasOneWay || (page !== '' && errorCase.isExample))}
 			<Case {errorCase} {uncopyable} {words} {page} {isOpen} {command} {lesson} />
 		{/each}
 	{/if}

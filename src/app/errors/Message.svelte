@@ -3,9 +3,9 @@
 	let { message }: { message: string } = $props();
 </script>
 
-<samp lang="en"
-	>{#each message.split(/(<[^>]+>)/) as piece, i (i)}{#if i % 2 === 1}<var>{piece}</var>{:else}{piece}{/if}{/each}</samp
->
+<samp lang="en">
+	{#each message.split(/(<[^>]+>)/) as piece, i (i)}{#if i % 2 === 1}<var>{piece}</var>{:else}{piece}{/if}{/each}
+</samp>
 
 <style>
 	samp {

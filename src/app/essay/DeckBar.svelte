@@ -11,9 +11,9 @@
 
 <nav aria-label={words.label}>
 	<button type="button" id="deck-leave" class="button ghost"><kbd class="key">Esc</kbd>{words.leave}</button>
-	<button type="button" id="deck-previous" class="button" aria-label={words.previous}
-		><Icon name="chevron-left" /></button
-	>
+	<button type="button" id="deck-previous" class="button" aria-label={words.previous}>
+		<Icon name="chevron-left" />
+	</button>
 	<output id="deck-place"></output>
 	<button type="button" id="deck-next" class="button" aria-label={words.next}><Icon name="chevron-right" /></button>
 </nav>

@@ -45,7 +45,7 @@ await build({
 		outDir: 'lib',
 		emptyOutDir: true,
 		minify: true,
-		target: 'node20.19',
+		target: 'node26',
 		rolldownOptions: {
 			input: {
 				main: 'src/cli/main.ts',

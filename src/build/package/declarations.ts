@@ -13,10 +13,10 @@ const REFERENCED_TYPES: Readonly<Record<string, readonly string[]>> = {
 /** Returns the package's type declarations as one .d.ts file, including comments for editor tooltips. */
 export function declarations(): string {
 	const own = ts.transpileDeclaration(readFileSync('src/cli/create-world.ts', 'utf8'), {
-		compilerOptions: { target: ts.ScriptTarget.ES2023 }
+		compilerOptions: { target: ts.ScriptTarget.ES2024 }
 	});
 	const mentioned = Object.entries(REFERENCED_TYPES).flatMap(([file, names]) => {
-		const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.ES2023);
+		const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.ES2024);
 		return names.map((name) => {
 			const found = source.statements.find((one) => ts.isInterfaceDeclaration(one) && one.name.text === name);
 			if (!found) throw new Error(`${file} has no interface ${name}`);

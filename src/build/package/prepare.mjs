@@ -31,9 +31,8 @@ const isNpxInClone = env.npm_command === 'exec' && realpathSync(env.npm_config_l
 
 if (env.npm_package_resolved && !isTooEarly && !isNpxInClone) {
 	if (isGlobalFromGit) removeLinkToClone();
-	const [major, minor] = process.versions.node.split('.').map(Number);
-	if (major < 20 || (major === 20 && minor < 19)) {
-		console.error(`Swarmlab needs Node.js 20.19 or newer, but this is ${process.versions.node}.`);
+	if (parseInt(process.versions.node) < 26) {
+		console.error(`Swarmlab needs Node.js 26 or newer, but this is ${process.versions.node}.`);
 		process.exit(1);
 	}
 	if (!existsSync('node_modules/tsx')) {

@@ -1,7 +1,6 @@
 // Identifies who uploaded a file, based on the file naming schemes of learning platforms.
 import { normalizeName } from '../../core/grading/assignment.ts';
 import { isSamePerson } from '../../core/grading/names.ts';
-import { groupBy } from '../../core/view/group-by.ts';
 
 /** A learner's account on a learning platform. */
 export interface Account {
@@ -82,10 +81,10 @@ export function accountsOf<T extends Upload>(files: readonly T[]): Map<T, Accoun
 	// A real platform export contains files from several people that follow the same naming scheme.
 	const layoutOf = ({ candidate }: Found[number]): string => candidate.ending ?? candidate.platform;
 	const isDownload = new Map(
-		[...groupBy(all, layoutOf)].map(([layout, some]) => [layout, ids(some) > 1 && (people(some) > 1 || fits(some))])
+		[...Map.groupBy(all, layoutOf)].map(([layout, some]) => [layout, ids(some) > 1 && (people(some) > 1 || fits(some))])
 	);
 	const credible = new Set(
-		[...groupBy(all, ({ candidate }) => `${accountKey(candidate)} ${candidate.ending}`).values()].flatMap((own) => {
+		[...Map.groupBy(all, ({ candidate }) => `${accountKey(candidate)} ${candidate.ending}`).values()].flatMap((own) => {
 			const { isCertain, ending } = own[0]!.candidate;
 			const isAmongOthers = isDownload.get(layoutOf(own[0]!));
 			// Allow two names per account, because a learner may have restarted under another name and uploaded both files.

@@ -103,6 +103,6 @@ class Pool {
 		const entry = new URL(here.endsWith('.ts') ? 'thread-from-source.mjs' : 'thread.js', here);
 		return new Worker(entry)
 			.on('message', ([batch, runs]: [number, Run[]]) => this.finished.set(batch, runs))
-			.on('error', (error) => (this.failure = error));
+			.on('error', (error: Error) => (this.failure = error));
 	}
 }

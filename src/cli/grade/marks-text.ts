@@ -6,7 +6,6 @@ import { isCounted, labelOf } from '../../classroom/table/rows.ts';
 import { sourceOf, type ClassLesson, type Marked } from '../../classroom/table/standing.ts';
 import { countStatuses, STATUSES, statusOf } from '../../classroom/table/status.ts';
 import { LESSON_POINTS, VERDICTS } from '../../core/grading/marks.ts';
-import { groupBy } from '../../core/view/group-by.ts';
 import { classTexts } from '../../languages/en/class.ts';
 
 interface Graded {
@@ -51,7 +50,7 @@ function whyNotCounted(file: Report, { row: { name, report: counted }, mark }: M
 /** Formats the grading report: each learner's mark and findings, the ignored files, and a count per status and verdict. */
 export function marksText({ marked, absent, lessons, refused, hasPoints }: Graded): string {
 	const width = Math.max(...Object.values(t.verdicts).map(({ length }) => length));
-	const namesakes = groupBy(marked, ({ row }) => row.name);
+	const namesakes = Map.groupBy(marked, ({ row }) => row.name);
 	const headOf = (verdict: string, result: string, name: string): string =>
 		`${verdict.padEnd(width)}  ${result.padStart(12)}  ${name}`;
 	const rows = marked

@@ -4,7 +4,6 @@ import type { Process } from '../sim/process.ts';
 import type { ServiceSummary } from '../trace-events.ts';
 import type { ClusterView } from '../view/cluster.ts';
 import type { StoreView } from '../view/reducers/stores.ts';
-import { groupBy } from '../view/group-by.ts';
 import { withoutStack } from '../view/stacks.ts';
 import { volumesOn } from '../view/replicas/volumes.ts';
 import type { Recording } from '../world/recording.ts';
@@ -82,7 +81,7 @@ const createCommand = (kind: string, name: string, content: string): string =>
 function deployedFrom(text: string, { services }: StoreView): ServiceSummary[] {
 	const keys = new Set(text.match(/(?<![\w.-])[\w.-]+(?=["']?:)/g));
 	const named = (all: readonly ServiceSummary[]): number => all.filter((one) => keys.has(withoutStack(one))).length;
-	const stacks = groupBy([...services.values()], ({ stack = '' }) => stack);
+	const stacks = Map.groupBy([...services.values()], ({ stack = '' }) => stack);
 	stacks.delete('');
 	return (
 		[...stacks.values()].filter((all) => 2 * named(all) >= all.length).sort((a, b) => named(b) - named(a))[0] ?? []

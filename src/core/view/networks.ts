@@ -1,6 +1,5 @@
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
-import { groupBy } from './group-by.ts';
 import { standingOf } from './lifetime.ts';
 import { shortId, withoutId } from './text/names.ts';
 import type { StoreView } from './reducers/stores.ts';
@@ -223,13 +222,13 @@ function bridgesOf(view: ClusterView, nodes: readonly NodeRow[]): BridgeMark[] {
 			}));
 		});
 	});
-	return [...groupBy(all, ({ network }) => network)]
+	return [...Map.groupBy(all, ({ network }) => network)]
 		.sort(([a], [b]) => byName(a, b))
 		.map(([name, same]) => ({
 			name,
 			subnets: [...new Set(same.map(({ subnet }) => subnet))],
 			attached: Object.fromEntries(
-				[...groupBy(same, ({ key }) => key)].map(([key, here]) => [key, here.map(({ one }) => one)])
+				[...Map.groupBy(same, ({ key }) => key)].map(([key, here]) => [key, here.map(({ one }) => one)])
 			)
 		}));
 }

@@ -7,7 +7,6 @@ import {
 	type AppViewModel,
 	type AppResource
 } from '../../core/view/app/app.ts';
-import { groupBy } from '../../core/view/group-by.ts';
 import { settingText } from '../../core/view/diagnosis/settings.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
@@ -180,7 +179,7 @@ function ambiguous(view: AppViewModel, language: Language): string[] {
 		to !== '' && passed + failed > 0 ? names.map((name) => ({ from, to, name })) : []
 	);
 	const called = (key: string): string => boxName(view, key, language);
-	return [...groupBy(asked, ({ from, name }) => `${from} ${name}`).values()]
+	return [...Map.groupBy(asked, ({ from, name }) => `${from} ${name}`).values()]
 		.filter((same) => same.length > 1)
 		.map((same) =>
 			CLUSTER_TEXTS[language].app.ambiguous(
@@ -195,7 +194,7 @@ function ambiguous(view: AppViewModel, language: Language): string[] {
 function networkSentences(services: readonly AppBox[], language: Language): string[] {
 	const texts = CLUSTER_TEXTS[language].app;
 	const on = services.flatMap(({ name, networks }) => networks.map((network) => ({ name, network })));
-	const shared = [...groupBy(on, ({ network }) => network)].filter(
+	const shared = [...Map.groupBy(on, ({ network }) => network)].filter(
 		([network, all]) => all.length > 1 && network !== 'host' && network !== 'bridge'
 	);
 	const alone = services.filter(({ networks }) => networks.length === 0).map(({ name }) => name);

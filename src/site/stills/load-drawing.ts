@@ -48,7 +48,7 @@ export async function compileDrawing(): Promise<string> {
 			build: {
 				ssr: inProject('src/site/stills/drawing.ts'),
 				outDir,
-				target: 'node20',
+				target: 'node26',
 				rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'drawing.mjs' } }
 			}
 		});

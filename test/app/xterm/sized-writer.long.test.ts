@@ -1,5 +1,5 @@
 import xterm, { type Terminal } from '@xterm/xterm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { linesFrom } from '../../../src/app/xterm/buffer-lines.ts';
 import { SizedWriter } from '../../../src/app/xterm/sized-writer.ts';
@@ -37,7 +37,7 @@ const edit = fc.record({ length: fc.integer({ min: 20, max: 150 }), back: fc.nat
 
 it('commands read the same at any size: while they are typed, and when they are drawn again', async () => {
 	let commands = 0;
-	const property = fc.asyncProperty(
+	const property = fc.property(
 		size,
 		fc.array(edit, { minLength: 1, maxLength: 3 }),
 		size,

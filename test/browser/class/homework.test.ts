@@ -114,8 +114,7 @@ it('homework reaches a learner who has joined, forgives what came before, and ha
 	await teacher.close();
 
 	const computer = await room.computer();
-	let release = (): void => {};
-	const held = new Promise<void>((resolve) => (release = resolve));
+	const { promise: held, resolve: release } = Promise.withResolvers<void>();
 	await computer.route('**/incident-every-power-cut/*', (route) => held.then(() => route.continue()));
 	const second = await visit(computer, room.server.teacher);
 	await says(second, 'tbody', t.marks.beingGraded);

@@ -64,8 +64,7 @@ test.each(byTier([PHONE], [{}, PHONE]))(
 	{ tags: 'full' },
 	async (options) => {
 		const page = await blankPage({ ...options, reducedMotion: 'no-preference' });
-		let release = (): void => {};
-		const held = new Promise<void>((resolve) => (release = resolve));
+		const { promise: held, resolve: release } = Promise.withResolvers<void>();
 		await page.route('**/assets/*.{js,woff2}', (route) => held.then(() => route.continue()));
 		await page.goto(`${site.origin}/${PAGE}#figure-${figures[0]!.id}`, { waitUntil: 'domcontentloaded' });
 		const before = await places(page);

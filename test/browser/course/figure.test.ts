@@ -192,8 +192,7 @@ it.each([
 	{ tags: 'full' },
 	async (options) => {
 		const page = await site.browser.newPage({ ...options, reducedMotion: 'reduce' });
-		let release = (): void => {};
-		const held = new Promise<void>((resolve) => (release = resolve));
+		const { promise: held, resolve: release } = Promise.withResolvers<void>();
 		await page.route('**/lessons/**/*.json', (route) => held.then(() => route.continue()));
 		await page.goto(`${site.origin}/with-figures.html`, { waitUntil: 'domcontentloaded' });
 		const before = await page.locator('.first').getByRole('figure').boundingBox();

@@ -206,8 +206,7 @@ describe('the tour on the start page', () => {
 
 	it('remembers a press on its still, keeps its size, and goes on by itself', async () => {
 		const page = await site.open('#/contents', MOVING);
-		let release = (): void => {};
-		const released = new Promise<void>((resolve) => (release = resolve));
+		const { promise: released, resolve: release } = Promise.withResolvers<void>();
 		await page.route('**/tour/film-*', (route) => released.then(() => route.continue()));
 		await page.evaluate(() => (location.hash = '#/'));
 		await page.locator('.demo .still:visible', { hasText: 'web.8' }).waitFor();

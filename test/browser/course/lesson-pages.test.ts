@@ -23,8 +23,7 @@ it('shows the static text until the app takes over, and keeps the scroll positio
 	const context = await site.browser.newContext({ viewport: { width: 1024, height: 640 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	const page = await context.newPage();
-	let deliver = (): void => {};
-	const waits = new Promise<void>((resolve) => (deliver = resolve));
+	const { promise: waits, resolve: deliver } = Promise.withResolvers<void>();
 	await page.route('**/lessons/*/en-*.json', async (route) => {
 		await waits;
 		await route.continue();

@@ -113,8 +113,7 @@ const navigate = (path: string, html: string): Promise<void> =>
 it.each([1440, 390])(
 	'adds buttons at %i px without moving or covering anything, and loads no simulation',
 	async (width) => {
-		let release = (): void => {};
-		const released = new Promise<void>((resolve) => (release = resolve));
+		const { promise: released, resolve: release } = Promise.withResolvers<void>();
 		await open('tag', width, () => page.route('**/embed.js', (route) => released.then(() => route.continue())));
 		await expect.poll(() => page.evaluate(() => document.styleSheets.length)).toBe(2);
 		const read = async (): Promise<unknown> => [

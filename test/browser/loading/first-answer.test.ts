@@ -11,8 +11,7 @@ const requested = (): string[] =>
 
 /** Holds back requests for `files`, and returns a function that releases them. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
-	let release = (): void => {};
-	const held = new Promise<void>((resolve) => (release = resolve));
+	const { promise: held, resolve: release } = Promise.withResolvers<void>();
 	await page.context().route(files, (route) => held.then(() => route.continue()));
 	return release;
 }

@@ -63,8 +63,7 @@ it("the sandbox's files are requested before the page's script has arrived", asy
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	site.served.requested.length = 0;
 	const requested = (): string[] => site.served.requested.filter((path) => path.includes('/Choose-'));
-	let deliver = (): void => {};
-	const waits = new Promise<void>((resolve) => (deliver = resolve));
+	const { promise: waits, resolve: deliver } = Promise.withResolvers<void>();
 	await page.route('**/index-*.js', async (route) => {
 		await waits;
 		await route.continue();

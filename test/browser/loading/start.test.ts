@@ -95,8 +95,7 @@ it('asks to be opened in its own tab if its frame is too restricted', async () =
 
 it('reports a stalled stylesheet, although that blocks rendering, and uses it when it arrives', async () => {
 	const page = await blankPage();
-	let release = (): void => {};
-	const released = new Promise<void>((resolve) => (release = resolve));
+	const { promise: released, resolve: release } = Promise.withResolvers<void>();
 	await page.route('**/index-*.css', (route) => released.then(() => route.continue()));
 	await page.goto(`${site.origin}/${LESSON}`, { waitUntil: 'commit' });
 	expect((await said(page))[0]).toContain('still loading');
@@ -140,8 +139,7 @@ it('continues without the diagrams if they fail to load, and says so', async () 
 it('lets you leave a lesson while the next step and a hint are still loading', { tags: 'full' }, async () => {
 	const page = await blankPage();
 	page.on('pageerror', (error) => site.complaints.push(String(error)));
-	let release = (): void => {};
-	const released = new Promise<void>((resolve) => (release = resolve));
+	const { promise: released, resolve: release } = Promise.withResolvers<void>();
 	const held: string[] = [];
 	await page.route(/\/assets\/(finish-step|extras)-.{8}\.js/, async (route) => {
 		held.push(route.request().url());

@@ -97,8 +97,7 @@ describe('the editor', () => {
 
 	it('can be closed while a file is being checked', { tags: 'full' }, async () => {
 		const page = await site.open(LESSON);
-		let release = (): void => {};
-		const held = new Promise<void>((resolve) => (release = resolve));
+		const { promise: held, resolve: release } = Promise.withResolvers<void>();
 		await page.context().route('**/sim-check-*.js', (route) => held.then(() => route.continue()));
 		const checks = await trackWorkerCalls(page, 'checkStack');
 		const checker = page.context().waitForEvent('request', (request) => request.url().includes('/sim-check-'));

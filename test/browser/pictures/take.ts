@@ -76,7 +76,7 @@ try {
 			await page.waitForSelector('#clues[aria-busy=false]', { state: 'attached' });
 		// Wait until the outlines around changed marks have gone.
 		await waitForLayout(page);
-		await page.waitForSelector('#diagram .changed', { state: 'detached' });
+		await page.waitForSelector('#diagram [data-changed]', { state: 'detached' });
 		await waitForAnimations(page);
 		// Number the files, because a descriptive name would give the answer away.
 		const path = join(folder, `${String(i + 1).padStart(2, '0')}.png`);

@@ -66,8 +66,7 @@ describe('a sandbox', () => {
 		{ tags: 'full' },
 		async () => {
 			const page = await site.open('#/sandbox');
-			let arrive = (): void => {};
-			const held = new Promise<void>((resolve) => (arrive = resolve));
+			const { promise: held, resolve: arrive } = Promise.withResolvers<void>();
 			await page.context().route(/assets\/sim-tree/, (route) => held.then(() => route.continue()));
 			const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/sim-tree'));
 			await startSandbox(page, 1, 1);

@@ -31,8 +31,7 @@ it('saves both sessions if a lesson is open in two tabs, and offers the other on
 	await turnAway(one);
 	// Delay the second tab's simulation, so that the first tab saves new work after the second has read the stored session.
 	const two = await one.context().newPage();
-	let arrive = (): void => {};
-	const held = new Promise<void>((resolve) => (arrive = resolve));
+	const { promise: held, resolve: arrive } = Promise.withResolvers<void>();
 	await one.context().route(/assets\/sim-base/, (route) => held.then(() => route.continue()));
 	await two.goto(one.url());
 	await two.waitForSelector('#lesson');

@@ -24,8 +24,7 @@ describe("the worker's lazy modules", () => {
 	it('are each requested once, even if commands are typed before they load', async () => {
 		const page = await site.open('#/class');
 		site.served.requested.length = 0;
-		let arrive = (): void => {};
-		const held = new Promise<void>((resolve) => (arrive = resolve));
+		const { promise: held, resolve: arrive } = Promise.withResolvers<void>();
 		await page.context().route(FILES, (route) => held.then(() => route.continue()));
 		await page.goto(`${site.origin}/first-swarm.html`);
 		await page.evaluate(() => window.swarmlab.ready);

@@ -20,8 +20,7 @@ const go = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) =>
 describe('pending work', () => {
 	it('stays with its session, for a file dropped on the editor and for the Share menu', { tags: 'full' }, async () => {
 		const page = await sandbox();
-		let release = (): void => {};
-		const released = new Promise<void>((resolve) => (release = resolve));
+		const { promise: released, resolve: release } = Promise.withResolvers<void>();
 		await page.route('**/import-files-*.js', (route) => released.then(() => route.continue()));
 		await page.getByRole('button', { name: en.top.share }).focus();
 		await page.keyboard.press('Alt+o');
@@ -72,8 +71,7 @@ describe('pending work', () => {
 
 it('a lesson opens in the language that was chosen while it was loading', { tags: 'full' }, async () => {
 	const page = await site.open('#/lesson/first-swarm', { locale: 'zh-CN' });
-	let release = (): void => {};
-	const held = new Promise<void>((resolve) => (release = resolve));
+	const { promise: held, resolve: release } = Promise.withResolvers<void>();
 	await page.route(/incident-no-leader/, (route) => held.then(() => route.continue()));
 	await page.evaluate(() => (location.hash = '#/lesson/incident-no-leader'));
 	await page.getByRole('button', { name: 'English' }).click();

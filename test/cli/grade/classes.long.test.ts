@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { gzipSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { writeTar } from '../../../src/core/formats/tar.ts';
@@ -59,7 +59,7 @@ it.each(Object.keys(LAYOUTS) as Layout[])('no honest learner is accused or missi
 		.constantFrom(...SPELLINGS)
 		.chain((names) => fc.array(person(names), { minLength: 1, maxLength: 4 }));
 	let learners = 0;
-	const property = fc.asyncProperty(fc.array(namesakes, { minLength: 4, maxLength: 4 }), async (groups) => {
+	const property = fc.property(fc.array(namesakes, { minLength: 4, maxLength: 4 }), async (groups) => {
 		const uploads = groups.flat().map(({ listed, typed, pack }, i) => {
 			const id = String(10_000 + i);
 			return { id, name: listed, files: pack(work(typed, id)) };

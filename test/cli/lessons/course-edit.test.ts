@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withLesson } from '../../../src/cli/lessons/course-edit.ts';
 import { decodeTextFile } from '../../../src/core/formats/file-text.ts';
@@ -36,9 +36,9 @@ const courses = fc.record({
 
 const added = (text: string): string | undefined => withLesson(Buffer.from(text), 0, 'new')?.toString();
 
-test('`lesson new` only inserts its lesson, however the course is written', () => {
+test('`lesson new` only inserts its lesson, however the course is written', async () => {
 	const numRuns = 300;
-	fc.assert(
+	await fc.assert(
 		fc.property(courses, fc.nat(), fc.constantFrom('new', 'null'), (course, choice, id) => {
 			const { chapters, comment, indent, newline, end, encode } = course;
 			const body = chapters.map((one, i) => one.replaceAll('ID', `week${i}`).replace(/^/gm, indent)).join('\n');

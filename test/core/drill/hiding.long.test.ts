@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/output/describe.ts';
 import { userValuesIn } from '../../../src/core/drill/redaction/user-values.ts';
@@ -50,12 +50,12 @@ const PLACES: ((value: string) => Report)[] = [
 	)
 ];
 
-test('no part of a value reaches the report, wherever it comes from', () => {
+test('no part of a value reaches the report, wherever it comes from', async () => {
 	const marker = fc.stringMatching(/^[qzjQZJ][qzjQZJ7]{11}$/);
 	const glue = fc.constantFrom('', '-', ' ', '"', '\\', ';', ':', '/', '=', '$', '\t', 'ü', '.*');
 	let [cases, quoted] = [0, 0];
 	for (const [seed, plant] of PLACES.entries())
-		fc.assert(
+		await fc.assert(
 			fc.property(marker, glue, marker, (first, between, second) => {
 				const report = plant(first + between + second);
 				const said = [en, zh].map((words) => [

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cellWidth, graphemes } from '../../../src/core/shell/terminal/graphemes.ts';
 import { LineDisplay } from '../../../src/core/shell/line-editor/line-display.ts';
@@ -29,9 +29,9 @@ function drawnAtOnce(prompt: string, text: string, columns: number): { text: str
 const character = fc.constantFrom(...'abcdefgh ij-$/', '中', '文', 'é', 'é', '🐳', '\n');
 const line = fc.array(character, { maxLength: 40 }).map((characters) => characters.join(''));
 
-test('after any edit, the screen shows exactly the line, with the cursor in the right place', () => {
+test('after any edit, the screen shows exactly the line, with the cursor in the right place', async () => {
 	let steps = 0;
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			fc.integer({ min: 8, max: 30 }),
 			fc.constantFrom('$ ', '> ', '\x1b[1;32mroot@pi6 $\x1b[0m '),

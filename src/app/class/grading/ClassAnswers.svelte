@@ -41,20 +41,20 @@
 			<select aria-label={t.lesson} value={id} onchange={({ currentTarget }) => (chosen = currentTarget.value)}>
 				{#each answered as { id, title } (id)}<option value={id}>{title}</option>{/each}
 			</select>
-			<label
-				><input
+			<label>
+				<input
 					type="checkbox"
 					onchange={({ currentTarget }) => (revealed = currentTarget.checked ? id : undefined)}
 					checked={hasRight}
-				/>{t.showRight}</label
-			>
-			<label
-				><input
+				/>{t.showRight}
+			</label>
+			<label>
+				<input
 					type="checkbox"
 					onchange={({ currentTarget }) => (hasNames = currentTarget.checked)}
 					checked={hasNames}
-				/>{t.showNames}</label
-			>
+				/>{t.showNames}
+			</label>
 		</div>
 		{#await loading then lesson}
 			<div class="questions">
@@ -64,15 +64,15 @@
 						<h3 lang={lesson.language}>{@html ask}</h3>
 						<ul>
 							{#each shownOrder({ choices, order }, lesson, key) as index (index)}
-								{@const { html, right, names } = choices[index]!}
+								{const { html, right, names } = $derived(choices[index]!)}
 								<li>
 									<p>
 										<span lang={lesson.language}>{@html html}</span>
 										{#if right && hasRight}<strong><Icon name="check" size={14} />{t.right}</strong>{/if}
 									</p>
-									<span class="bar" aria-hidden="true"
-										><span style:width="{(100 * names.length) / Math.max(1, answered)}%"></span></span
-									>
+									<span class="bar" aria-hidden="true">
+										<span style:width="{(100 * names.length) / Math.max(1, answered)}%"></span>
+									</span>
 									<b>{names.length}</b>
 									{#if hasNames && names.length > 0}<small>{t.names(names.toSorted())}</small>{/if}
 								</li>

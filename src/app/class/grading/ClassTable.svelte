@@ -117,15 +117,16 @@
 
 {#snippet head(column: Column, text: string)}
 	<th scope="col" aria-sort={sorted.by === column ? (sorted.up ? 'ascending' : 'descending') : undefined}>
-		<button onclick={() => sortBy(column)}
-			>{text}{#if sorted.by === column}<span class:up={!sorted.up}><Icon name="chevron-down" size={12} /></span
-				>{/if}</button
-		>
+		<button onclick={() => sortBy(column)}>
+			{text}{#if sorted.by === column}<span class={{ up: !sorted.up }}>
+					<Icon name="chevron-down" size={12} />
+				</span>{/if}
+		</button>
 	</th>
 {/snippet}
 
 {#snippet details(marked: Marked)}
-	{@const status = statusOf(marked, hasPoints)}
+	{const status = $derived(statusOf(marked, hasPoints))}
 	<td>
 		<button class="status" aria-haspopup="dialog" onclick={() => (opened = marked.row.key)}>
 			<span>
@@ -149,27 +150,27 @@
 		</ul>
 	{/if}
 	{#if heldUp}
-		{@const lesson = columns[heldUp.lesson]!}
+		{const lesson = $derived(columns[heldUp.lesson]!)}
 		<p id="held-up">
 			<Icon name="question" />
-			<span
-				>{words.heldUp.before}<strong>{t.where(lesson.title, heldUp.step + 1)}</strong>{words.heldUp.after(
+			<span>
+				{words.heldUp.before}<strong>{t.where(lesson.title, heldUp.step + 1)}</strong>{words.heldUp.after(
 					heldUp.learners,
 					heldUp.tries
 				)}
-				<a class="jump" href="#/lesson/{lesson.id}/{lesson.steps[heldUp.step]!.id}">{words.heldUp.open}</a></span
-			>
+				<a class="jump" href="#/lesson/{lesson.id}/{lesson.steps[heldUp.step]!.id}">{words.heldUp.open}</a>
+			</span>
 		</p>
 	{/if}
 	{#if helped.length > 0}
 		<p id="helped">
 			<Icon name="eye" />
-			<span
-				>{words.solutions(
+			<span>
+				{words.solutions(
 					helped.slice(0, MAX_NAMES).map(({ row, assisted }) => `${row.name} (${assisted})`),
 					Math.max(0, helped.length - MAX_NAMES)
-				)}</span
-			>
+				)}
+			</span>
 		</p>
 	{/if}
 </div>
@@ -201,18 +202,18 @@
 		</thead>
 		<tbody>
 			{#each rows as standing (standing.row.key)}
-				{@const { row, mark } = standing}
+				{const { row, mark } = $derived(standing)}
 				<tr>
-					<th scope="row"
-						><span class="name">{row.name}</span><span class="id">{labelOf(row).slice(row.name.length)}</span>
-						<small>{positionText(standing)}</small></th
-					>
+					<th scope="row">
+						<span class="name">{row.name}</span><span class="id">{labelOf(row).slice(row.name.length)}</span>
+						<small>{positionText(standing)}</small>
+					</th>
 					{#if hasPoints}
 						{@render details(standing)}
 						<td>{words.marks.outOf(mark.points, mark.outOf)}</td>
 					{/if}
 					{#each columns as { id }, i (id)}
-						{@const states = standing.lessons[i]}
+						{const states = $derived(standing.lessons[i])}
 						<td>
 							{#if mark.lessons[i - taught.length]?.isCutShort}
 								<span aria-hidden="true">?</span><span class="visually-hidden">{words.marks.verdicts.ungraded}</span>
@@ -251,9 +252,11 @@
 				{#if hasPoints}<td colspan="2"></td>{/if}
 				{#each columns as { id }, i (id)}
 					<td>
-						<span class="share" aria-hidden="true"
-							><span style:width="{(100 * started[i]!) / Math.max(1, standings.length)}%"></span></span
-						><span aria-hidden="true">{started[i]}</span><span class="visually-hidden">{t.startedBy(started[i]!)}</span>
+						<span class="share" aria-hidden="true">
+							<span style:width="{(100 * started[i]!) / Math.max(1, standings.length)}%"></span>
+						</span><span aria-hidden="true">{started[i]}</span><span class="visually-hidden">
+							{t.startedBy(started[i]!)}
+						</span>
 					</td>
 				{/each}
 				<td colspan={hasPoints ? 2 : 3}></td>

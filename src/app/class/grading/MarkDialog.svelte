@@ -47,9 +47,9 @@
 </script>
 
 {#snippet watch(lesson: string, title: string, attempt: Attempt, text: string)}
-	<button class="button small" aria-label="{text}: {title}" onclick={() => open(lesson, attempt)}
-		><Icon name="play" size={14} />{text}</button
-	>
+	<button class="button small" aria-label="{text}: {title}" onclick={() => open(lesson, attempt)}>
+		<Icon name="play" size={14} />{text}
+	</button>
 {/snippet}
 
 <dialog bind:this={dialog} aria-labelledby="mark-title" {onclose}>
@@ -71,9 +71,9 @@
 	{#if assignment && report.attempts}
 		<ul class="lessons">
 			{#each lessons as { id, title }, i (id)}
-				{@const { done, assisted, steps, points } = mark.lessons[i]!}
-				{@const own = attempts[i]!}
-				{@const other = betterAttempts[i]!}
+				{const { done, assisted, steps, points } = $derived(mark.lessons[i]!)}
+				{const own = $derived(attempts[i]!)}
+				{const other = $derived(betterAttempts[i]!)}
 				<li>
 					<h3>{title}</h3>
 					<p>

@@ -87,8 +87,9 @@
 	<div class="line">
 		<button class="button primary">{t.save}</button>
 		{#if row.correction}
-			<button type="button" class="button" onclick={() => decide(correct(row, assignment, undefined))}>{t.reset}</button
-			>
+			<button type="button" class="button" onclick={() => decide(correct(row, assignment, undefined))}>
+				{t.reset}
+			</button>
 		{/if}
 	</div>
 </form>
@@ -100,9 +101,9 @@
 				<span>{t.sameAs}</span>
 				<select bind:value={partner} aria-describedby="merge-lead">
 					<option value="">{t.choose}</option>
-					{#each partners as other (other.key)}<option value={other.key}
-							>{labelOf(other)} · {sourceOf(other.report, texts()).split('/').at(-1)}</option
-						>{/each}
+					{#each partners as other (other.key)}<option value={other.key}>
+							{labelOf(other)} · {sourceOf(other.report, texts()).split('/').at(-1)}
+						</option>{/each}
 				</select>
 			</label>
 			<button
@@ -114,8 +115,10 @@
 							row,
 							partners.find(({ key }) => key === partner)!
 						)
-					)}>{t.merge}</button
+					)}
 			>
+				{t.merge}
+			</button>
 		</div>
 		<p id="merge-lead">{t.mergeLead}</p>
 	{/if}

@@ -49,9 +49,9 @@
 				<li>
 					<strong>{labelOf(row)}</strong>
 					{t.marks.edit.removed}
-					<button class="button small" onclick={() => roster.decide(setRemoved(row, false))}
-						>{t.marks.edit.restore}</button
-					>
+					<button class="button small" onclick={() => roster.decide(setRemoved(row, false))}>
+						{t.marks.edit.restore}
+					</button>
 				</li>
 			{/each}
 			{#each files as { source, why }, i (i)}<li><strong>{source}</strong> {why}</li>{/each}

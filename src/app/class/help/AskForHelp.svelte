@@ -33,7 +33,7 @@
 </script>
 
 {#if learner.help}
-	<div class="note" class:bad={hasFailed}>
+	<div class={['note', { bad: hasFailed }]}>
 		<Icon name={hasFailed ? 'cross' : 'flag'} size={18} />
 		<p>{t.state[learner.help]}</p>
 		{#if hasFailed}

@@ -28,7 +28,7 @@
 </script>
 
 <main>
-	<p class="note" class:bad={failure} role="status">
+	<p class={['note', { bad: failure }]} role="status">
 		<Icon name={failure ? 'cross' : 'open'} size={18} />{failure ? t.failure[failure] : t.opening}
 	</p>
 	{#if failure && !isProjector}<a class="button" href="#/class">{t.back}</a>{/if}

@@ -22,8 +22,8 @@
 		<h3 id="requests-title">{t.title(requests.length)}</h3>
 		<ol>
 			{#each requests as { id, seat, work, at, savedAt } (seat)}
-				{@const lesson = lessons.find((one) => one.id === at.lesson)}
-				{@const isSolved = hasFinished(work, at)}
+				{const lesson = $derived(lessons.find((one) => one.id === at.lesson))}
+				{const isSolved = $derived(hasFinished(work, at))}
 				<li>
 					<p id="request-{id}">
 						<strong>{work.name}</strong>
@@ -33,9 +33,13 @@
 						{#if isSolved}· {t.solved}{/if}
 					</p>
 					<a class="button small" href={writeRoute(helpRoute(id))} aria-describedby="request-{id}">{t.open}</a>
-					<button class="button small ghost" aria-describedby="request-{id}" onclick={() => void teaching.closeHelp(id)}
-						>{t.close}</button
+					<button
+						class="button small ghost"
+						aria-describedby="request-{id}"
+						onclick={() => void teaching.closeHelp(id)}
 					>
+						{t.close}
+					</button>
 				</li>
 			{/each}
 		</ol>

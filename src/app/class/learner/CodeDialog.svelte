@@ -53,9 +53,9 @@
 		<textarea readonly rows="4" aria-label={t.code} onfocus={({ currentTarget }) => currentTarget.select()}
 			>{code}</textarea
 		>
-		<button class="button primary" onclick={async () => (isCopied = await copyText(code))}
-			><Icon name={isCopied ? 'check' : 'copy'} />{isCopied ? t.copied : t.copy}</button
-		>
+		<button class="button primary" onclick={async () => (isCopied = await copyText(code))}>
+			<Icon name={isCopied ? 'check' : 'copy'} />{isCopied ? t.copied : t.copy}
+		</button>
 	{/if}
 	<form onsubmit={load}>
 		<label>

@@ -55,7 +55,7 @@
 </script>
 
 {#if t && assignment && rows.length > 0}
-	<section aria-labelledby="assignment" class:brief={isBrief}>
+	<section aria-labelledby="assignment" class={{ brief: isBrief }}>
 		<div class="line">
 			<h2 id="assignment">{assignment.title || t.title}</h2>
 			<strong>{t.total(totalOf(rows), rows.length * LESSON_POINTS)}</strong>
@@ -67,20 +67,21 @@
 					<li class="line">
 						<a class="jump" href={writeRoute({ page: 'lesson', lesson: id, step: '' })}><strong>{title}</strong></a>
 						<span>{t.points(points)} · {t.recorded(recorded.length, of, assisted.length)}</span>
-						{#if hasGaps}<button class="button small" aria-label={t.againIn(title)} onclick={() => again(id)}
-								>{t.again}</button
-							>{/if}
+						{#if hasGaps}<button class="button small" aria-label={t.againIn(title)} onclick={() => again(id)}>
+								{t.again}
+							</button>{/if}
 					</li>
 				{/each}
 			</ul>
 			{#if rows.some(({ hasGaps }) => hasGaps)}<p>{t.gaps}</p>{/if}
 		{/if}
 		<div class="line send">
-			<button class="button primary" class:small={isBrief} aria-disabled={isSending} onclick={() => void handIn()}
-				><Icon name={live ? 'flag' : 'save'} />{t.save}</button
-			>
-			{#if failure}<button class="button" class:small={isBrief} onclick={() => saveProgress(app)}>{t.instead}</button
-				>{/if}
+			<button class={['button primary', { small: isBrief }]} aria-disabled={isSending} onclick={() => void handIn()}>
+				<Icon name={live ? 'flag' : 'save'} />{t.save}
+			</button>
+			{#if failure}<button class={['button', { small: isBrief }]} onclick={() => saveProgress(app)}>
+					{t.instead}
+				</button>{/if}
 			<p role="status">{status}</p>
 		</div>
 		{#if !isBrief}<p>{live ? t.sends : t.contains}</p>{/if}

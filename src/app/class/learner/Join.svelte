@@ -91,11 +91,11 @@
 </script>
 
 {#snippet choice(one: KnownLearner)}
-	<button type="button" class="button" onclick={() => choose(one)}
-		>{one.learner ? t.goOn(one.learner.name) : t.noName}{one.learner?.number && ` (${one.learner.number})`}<Icon
+	<button type="button" class="button" onclick={() => choose(one)}>
+		{one.learner ? t.goOn(one.learner.name) : t.noName}{one.learner?.number && ` (${one.learner.number})`}<Icon
 			name="chevron-right"
-		/></button
-	>
+		/>
+	</button>
 {/snippet}
 
 <main>

@@ -31,12 +31,12 @@
 
 <div class="link">
 	<input readonly value={link} aria-label={label} onfocus={({ currentTarget }) => currentTarget.select()} />
-	<button class="button" onclick={() => void copy()}
-		><Icon name={isCopied ? 'check' : 'copy'} />{isCopied ? t.copied : t.copy}</button
-	>
-	<button class="button" aria-expanded={hasCode} onclick={() => void toggleCode()}
-		>{hasCode ? t.hideQr : t.showQr}</button
-	>
+	<button class="button" onclick={() => void copy()}>
+		<Icon name={isCopied ? 'check' : 'copy'} />{isCopied ? t.copied : t.copy}
+	</button>
+	<button class="button" aria-expanded={hasCode} onclick={() => void toggleCode()}>
+		{hasCode ? t.hideQr : t.showQr}
+	</button>
 </div>
 {#if hasCode && encoder}<QrCode text={link} label={t.qr} {encoder} />{/if}
 <p class="visually-hidden" role="status">{isCopied ? t.copied : ''}</p>

@@ -30,9 +30,9 @@
 	{#if !isPressed}
 		<button class="button small" onclick={() => void offer()}><Icon name="flag" />{settings.t.stepLink.bring}</button>
 	{/if}
-	<span role="status"
-		>{#if last?.lesson === lesson && last.step === step}{last.isSent ? t?.offered : t?.notOffered}{/if}</span
-	>
+	<span role="status">
+		{#if last?.lesson === lesson && last.step === step}{last.isSent ? t?.offered : t?.notOffered}{/if}
+	</span>
 </div>
 
 <style>

@@ -19,8 +19,8 @@
 		{t[goal]}
 	{:else}
 		{#await loading then loaded}
-			{@const found = loaded?.steps.find(({ id }) => id === step)}
-			{@const html = found && checksOf(found)[goal]?.goal}
+			{const found = $derived(loaded?.steps.find(({ id }) => id === step))}
+			{const html = $derived(found && checksOf(found)[goal]?.goal)}
 			<span>{t.open}</span>{#if html}{@html html}{:else}{goal + 1}{/if}
 		{/await}
 	{/if}

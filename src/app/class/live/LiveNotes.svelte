@@ -114,9 +114,9 @@
 />
 
 {#snippet dismiss(onclick: () => void)}
-	<button class="icon-button" aria-label={settings.t.recording.dismiss} {onclick}
-		><Icon name="cross" size={14} /></button
-	>
+	<button class="icon-button" aria-label={settings.t.recording.dismiss} {onclick}>
+		<Icon name="cross" size={14} />
+	</button>
 {/snippet}
 
 <div id="live" role="status">
@@ -126,7 +126,7 @@
 		{#if activeKey}<AskForHelp learner={liveLearner} t={t.ask} />{/if}
 		<!-- Hide the teacher's invitation on the join page, so that latecomers enter their name first. -->
 		{#if offered && page !== 'class'}
-			{@const { lesson, step } = offered}
+			{const { lesson, step } = $derived(offered)}
 			<div class="note current">
 				<Icon name="flag" size={18} />
 				<p>{t.offer(offered.title, offered.stepTitle)}</p>

@@ -61,9 +61,9 @@
 			{#each groups as { lesson, step, lessonTitle, title, index, people, stuck } (`${lesson}/${step}`)}
 				<li class="group">
 					<h3>
-						{title}<small
-							>{texts().table.where(lessonTitle, index + 1)} · {texts().table.startedBy(people.length)}</small
-						>
+						{title}<small>
+							{texts().table.where(lessonTitle, index + 1)} · {texts().table.startedBy(people.length)}
+						</small>
 					</h3>
 					<div class="people">
 						{#each stuck as { goal, people: same } (goal ?? '')}
@@ -80,9 +80,9 @@
 							{#each people.filter(({ state }) => state !== 'stuck') as { seat, name, state } (seat)}
 								<li>
 									{name}
-									{#if state === 'done'}<Icon name="check" size={12} /><span class="visually-hidden"
-											>{texts().legend.done}</span
-										>{/if}
+									{#if state === 'done'}<Icon name="check" size={12} /><span class="visually-hidden">
+											{texts().legend.done}
+										</span>{/if}
 								</li>
 							{/each}
 						</ul>

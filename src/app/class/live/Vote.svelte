@@ -39,8 +39,7 @@
 		<div class="choices">
 			{#each shownOrder(question, lesson, answerKey(step, question)) as index, i (index)}
 				<button
-					class="button small"
-					class:primary={chosen === index}
+					class={['button small', { primary: chosen === index }]}
 					aria-pressed={chosen === index}
 					onclick={() => learner.vote(poll, index)}
 				>

@@ -32,9 +32,9 @@
 		<strong>{parseRoute(projection.interruption).page === 'lesson' ? show.lesson?.title : t.cluster}</strong>
 	{:else}
 		<select aria-label={t.part} value={part.id} onchange={({ currentTarget }) => show.goTo(currentTarget.value, FIRST)}>
-			{#each parts as one (one.id)}<option value={one.id}
-					>{one.kind === 'activity' ? one.title : t.parts[one.kind]}</option
-				>{/each}
+			{#each parts as one (one.id)}<option value={one.id}>
+					{one.kind === 'activity' ? one.title : t.parts[one.kind]}
+				</option>{/each}
 		</select>
 		{#if stops.length > 1}
 			<select aria-label={t.slide} value={at} onchange={({ currentTarget }) => jump(currentTarget.selectedIndex)}>
@@ -46,20 +46,20 @@
 	{#if projection.interruption}
 		<button class="button small primary" onclick={() => (projection.interruption = undefined)}>{t.resume}</button>
 	{:else}
-		{#if projection.preview && feed.plan}<button class="button small" onclick={() => (projection.preview = undefined)}
-				>{t.ownClass}</button
-			>{/if}
-		<button class="icon-button" aria-label={t.back} title="{t.back} (PageUp)" onclick={() => projection.step(-1)}
-			><Icon name="chevron-left" /></button
-		>
-		<button class="icon-button" aria-label={t.next} title="{t.next} (PageDown)" onclick={() => projection.step(1)}
-			><Icon name="chevron-right" /></button
-		>
+		{#if projection.preview && feed.plan}<button class="button small" onclick={() => (projection.preview = undefined)}>
+				{t.ownClass}
+			</button>{/if}
+		<button class="icon-button" aria-label={t.back} title="{t.back} (PageUp)" onclick={() => projection.step(-1)}>
+			<Icon name="chevron-left" />
+		</button>
+		<button class="icon-button" aria-label={t.next} title="{t.next} (PageDown)" onclick={() => projection.step(1)}>
+			<Icon name="chevron-right" />
+		</button>
 	{/if}
 	{#if document.fullscreenEnabled}
-		<button class="icon-button" aria-label={t.fullScreen} title={t.fullScreen} onclick={toggleFullScreen}
-			><Icon name="expand" /></button
-		>
+		<button class="icon-button" aria-label={t.fullScreen} title={t.fullScreen} onclick={toggleFullScreen}>
+			<Icon name="expand" />
+		</button>
 	{/if}
 </nav>
 

@@ -21,10 +21,10 @@
 	let shown = $derived(rounds.flatMap((counts, i) => (sumOf(counts) > 0 ? { counts, name: t.rounds[i]! } : [])));
 </script>
 
-<ol class:compact={!isRevealed}>
+<ol class={{ compact: !isRevealed }}>
 	{#each shownOrder(question, lesson, answerKey(step, question)) as index, i (index)}
-		{@const { html, right } = question.choices[index]!}
-		<li class:right={right && isRevealed}>
+		{const { html, right } = $derived(question.choices[index]!)}
+		<li class={{ right: right && isRevealed }}>
 			<b>{String.fromCharCode(65 + i)}</b>
 			<p>
 				<span lang={lesson.language}>{@html html}</span>
@@ -34,9 +34,9 @@
 				<div class="votes">
 					{#each shown as { counts, name } (name)}
 						<span>{name}</span>
-						<span class="bar" aria-hidden="true"
-							><span style:width="{(100 * counts[index]!) / sumOf(counts)}%"></span></span
-						>
+						<span class="bar" aria-hidden="true">
+							<span style:width="{(100 * counts[index]!) / sumOf(counts)}%"></span>
+						</span>
 						<b class="count">{counts[index]}</b>
 					{/each}
 				</div>

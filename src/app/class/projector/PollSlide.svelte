@@ -154,7 +154,7 @@
 		<Card topic={isRevealed ? step.title : ''}>
 			<h1 {...textAttributes(language)}><PollQuestion {step} {question} /></h1>
 			<PollChoices {slide} {isRevealed} rounds={isRevealed ? rounds : []} />
-			<p class="below" class:again={phase === POLL.second} role="status">
+			<p class={['below', { again: phase === POLL.second }]} role="status">
 				{#if isRevealed}<span {...textAttributes(language)}>{@html printedAnswer(question.choices).because}</span>
 				{:else if isVoting}
 					{#if phase === POLL.second}{sumOf(rounds[0]!) > 0 ? t.split : t.maybeSplit}

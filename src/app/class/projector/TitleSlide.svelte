@@ -62,7 +62,7 @@
 			{#if learners}<p class="aside" role="status">{t.joined(learners.length)}</p>{/if}
 		</LargeLink>
 	{:else if plan && assignment}
-		{@const home = linkForHome(plan)}
+		{const home = $derived(linkForHome(plan))}
 		<LargeLink link={home ?? classLink}>
 			<h1>{assignment.title || t.parts.homework}</h1>
 			<p>

@@ -34,7 +34,7 @@
 	{@html PAPER}
 </svelte:head>
 
-<main class="ready-plan" class:long={plan.days.length > 1}>
+<main class={['ready-plan', { long: plan.days.length > 1 }]}>
 	<header>
 		<h1 tabindex="-1" {@attach (title) => title.focus()}>{plan.title}</h1>
 		<div class="buttons on-screen">

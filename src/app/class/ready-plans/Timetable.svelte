@@ -38,18 +38,19 @@
 	</thead>
 	<tbody>
 		{#each slots as { id: part, start, minutes, title, lesson, vote = [], review = [], sandbox, figures, discuss, stuck } (start)}
-			{@const polls = vote.length + review.length}
+			{const polls = $derived(vote.length + review.length)}
 			<tr>
 				<td class="start">{clock(start)}</td>
 				<th scope="row">
-					{#if lesson}<a href={writeRoute({ page: 'lesson', lesson, step: '' })} target="_blank">{title}</a
-						>{:else}{title}{/if}
+					{#if lesson}<a href={writeRoute({ page: 'lesson', lesson, step: '' })} target="_blank">
+							{title}
+						</a>{:else}{title}{/if}
 					<span>{settings.t.top.minutes(minutes)}</span>
 					{#if polls > 0}<span class="polls">· {t.polls(polls)}</span>{/if}
 				</th>
 				<td data-label={figures.length > 0 ? t.figures : undefined}>
 					{#each figures as { id, caption, isOptional }, i (i)}
-						{@const address = { plan, part, slide: figureSlideId(id, 0) }}
+						{const address = $derived({ plan, part, slide: figureSlideId(id, 0) })}
 						<p>
 							<a href={writeAddress(address)} onclick={(event) => show(event, address)}><Coded text={caption} /></a>
 							{#if isOptional}<span>{t.optional}</span>{/if}

@@ -120,8 +120,10 @@
 						? (liveClass ? t.countLive : t.count)(rows.length)
 						: t.empty}{#if adopted}{' '}<a
 						class="jump"
-						href={writeRoute({ page: 'class', link: PLAN_PREFIX + adopted.id })}>{t.adopted(adopted.title)}</a
-					>{/if}
+						href={writeRoute({ page: 'class', link: PLAN_PREFIX + adopted.id })}
+					>
+						{t.adopted(adopted.title)}
+					</a>{/if}
 			</p>
 		</div>
 		<div class="acts">
@@ -154,7 +156,7 @@
 			{:else if panel === 'step'}
 				<TeachStep {course} />
 			{:else}
-				{@const editor = NAME_EDITOR.current}
+				{const editor = $derived(NAME_EDITOR.current)}
 				{#if editor}<editor.default
 						names={roster.names}
 						file={sheet}

@@ -99,7 +99,7 @@
 />
 
 {#snippet controls()}
-	<section class="drop" class:over={isOver} aria-label={t.addFiles}>
+	<section class={['drop', { over: isOver }]} aria-label={t.addFiles}>
 		<p><Icon name="lesson" size={18} />{roster.reports.length > 0 ? t.dropMore : t.drop}</p>
 		<label>
 			<span class="visually-hidden">{t.paste}</span>
@@ -119,7 +119,7 @@
 {/snippet}
 
 {#if isLive}
-	<details class:over={isOver}>
+	<details class={{ over: isOver }}>
 		<summary>{roster.reading ? t.reading(roster.reading.done, roster.reading.of) : t.fromElsewhere}</summary>
 		{@render controls()}
 	</details>

@@ -70,24 +70,25 @@
 		{#if missing.length > 0}<p class="note bad">{t.marks.missing(missing)}</p>{/if}
 		{#each lost as path (path)}<p class="note bad">{t.marks.findings.lost(path)}</p>{/each}
 		{#if latest && inFiles && !roster.viewed}
-			{@const other = roster.isByFiles ? latest : inFiles}
-			<button class="button" onclick={() => roster.gradeByFiles(!roster.isByFiles)}
-				>{t.marks.gradeOther(other.title || other.class)}</button
-			>
+			{const other = $derived(roster.isByFiles ? latest : inFiles)}
+			<button class="button" onclick={() => roster.gradeByFiles(!roster.isByFiles)}>
+				{t.marks.gradeOther(other.title || other.class)}
+			</button>
 		{/if}
 		{#if roster.replays.progress}
-			{@const { done, of } = roster.replays.progress}
+			{const { done, of } = $derived(roster.replays.progress)}
 			<label><progress value={done} max={of}></progress>{t.marks.replaying(done, of)}</label>
 		{/if}
-		<p class:visually-hidden={isGrading || ungraded === 0} role="status">
+		<p class={{ 'visually-hidden': isGrading || ungraded === 0 }} role="status">
 			{isGrading ? '' : ungraded > 0 ? t.marks.ungraded(ungraded) : t.marks.ready}
 		</p>
 		{#if isReplaying || canRetry}
 			<button
 				class="button"
 				onclick={() => (isReplaying ? roster.replays.stop() : roster.replays.retry(replays, loadLesson))}
-				>{isReplaying ? t.marks.stop : t.marks.again}</button
 			>
+				{isReplaying ? t.marks.stop : t.marks.again}
+			</button>
 		{/if}
 	</section>
 {/if}

@@ -49,28 +49,26 @@
 	<legend>{t.lessons}</legend>
 	<div class="chapters">
 		{#each chapters as [id, entries] (id)}
-			{@const title = entries[0]!.chapter?.title[settings.language] ?? t.lessons}
-			{@const isWhole = entries.every(isChosen)}
+			{const title = $derived(entries[0]!.chapter?.title[settings.language] ?? t.lessons)}
+			{const isWhole = $derived(entries.every(isChosen))}
 			<div role="group" aria-label={title}>
 				<div class="chapter">
-					<label
-						><input
+					<label>
+						<input
 							type="checkbox"
 							checked={isWhole}
 							indeterminate={!isWhole && entries.some(isChosen)}
 							onchange={() => toggle(entries)}
-						/>{title}</label
-					>
+						/>{title}
+					</label>
 					<small>{sizeOf(entries)}</small>
 				</div>
 				<ul>
 					{#each entries as entry (entry.id)}
 						<li>
-							<label
-								><input type="checkbox" checked={isChosen(entry)} onchange={() => toggle([entry])} />{titleOf(
-									entry
-								)}</label
-							>
+							<label>
+								<input type="checkbox" checked={isChosen(entry)} onchange={() => toggle([entry])} />{titleOf(entry)}
+							</label>
 							<small>{settings.t.top.minutes(minutesOf(entry))}</small>
 						</li>
 					{/each}
@@ -88,15 +86,19 @@
 					disabled={i === 0}
 					aria-label={t.up(titleOf(entry))}
 					title={t.up(titleOf(entry))}
-					onclick={() => move(i, -1)}><span class="up"><Icon name="chevron-down" /></span></button
+					onclick={() => move(i, -1)}
 				>
+					<span class="up"><Icon name="chevron-down" /></span>
+				</button>
 				<button
 					class="icon-button"
 					disabled={i === chosen.length - 1}
 					aria-label={t.down(titleOf(entry))}
 					title={t.down(titleOf(entry))}
-					onclick={() => move(i, 1)}><Icon name="chevron-down" /></button
+					onclick={() => move(i, 1)}
 				>
+					<Icon name="chevron-down" />
+				</button>
 			</li>
 		{/each}
 	</ol>

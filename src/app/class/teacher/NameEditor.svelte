@@ -81,18 +81,18 @@
 	<div role="group" aria-labelledby="name-columns">
 		<strong id="name-columns">{t.columns}</strong>
 		{#each list.rows[0]! as cell, i (i)}
-			<label
-				><input type="checkbox" checked={list.columns.includes(i)} onchange={() => toggle(i)} />{list.headings[i] ||
+			<label>
+				<input type="checkbox" checked={list.columns.includes(i)} onchange={() => toggle(i)} />{list.headings[i] ||
 					cell ||
-					i + 1}</label
-			>
+					i + 1}
+			</label>
 		{/each}
 	</div>
 {/if}
 <div>
 	<button class="button" onclick={() => fileButton.click()}><Icon name="open" />{t.open}</button>
 	{#if names.length > 0}<button class="button ghost" onclick={() => type('')}>{t.remove}</button>{/if}
-	<p role="status" class:note={problem} class:bad={problem}>{problem ? t.problems[problem] : t.count(names.length)}</p>
+	<p role="status" class={{ note: problem, bad: problem }}>{problem ? t.problems[problem] : t.count(names.length)}</p>
 </div>
 <div role="status">
 	{#each remarks as remark (remark)}<p class="note">{remark}</p>{/each}

@@ -37,9 +37,9 @@
 				value={lesson.id}
 				onchange={({ currentTarget }) => (roster.taught = { lesson: currentTarget.value, step: '' })}
 			>
-				{#each course as entry (entry.id)}<option value={entry.id}
-						>{headOf(entry, settings.lessonLanguage).title}</option
-					>{/each}
+				{#each course as entry (entry.id)}<option value={entry.id}>
+						{headOf(entry, settings.lessonLanguage).title}
+					</option>{/each}
 			</select>
 		</label>
 		<label>

@@ -37,11 +37,11 @@
 </script>
 
 {#await loading then lesson}
-	{@const step = lesson.steps.find((one) => one.id === stepId)}
+	{const step = $derived(lesson.steps.find((one) => one.id === stepId))}
 	{#if step}
-		{@const goals = checksOf(step)}
-		{@const predictions = predictionsOf(step)}
-		{@const solution = linesOf(solutionOf(step))}
+		{const goals = $derived(checksOf(step))}
+		{const predictions = $derived(predictionsOf(step))}
+		{const solution = $derived(linesOf(solutionOf(step)))}
 		<div class="notes" lang={lesson.language}>
 			{#if goals.length + predictions.length + solution.length === 0}<p>{t.none}</p>{/if}
 			{#if goals.length > 0}
@@ -57,7 +57,7 @@
 			{#if predictions.length > 0}
 				<h4>{t.predictions}</h4>
 				{#each predictions as { id: question, ask, choices } (question)}
-					{@const { html, because } = printedAnswer(choices)}
+					{const { html, because } = $derived(printedAnswer(choices))}
 					<div>{@html ask}</div>
 					<ul>
 						<li>

@@ -114,9 +114,10 @@ export function outlineChange(element: SVGElement, options: { key: string; reduc
 			if (next.key === key) return;
 			key = next.key;
 			if (!next.reduced) return;
-			element.classList.add('changed');
+			// Not a class, because Svelte rewrites that attribute whenever one of the element's own classes changes.
+			element.setAttribute('data-changed', '');
 			clearTimeout(timer);
-			timer = setTimeout(() => element.classList.remove('changed'), 2000);
+			timer = setTimeout(() => element.removeAttribute('data-changed'), 2000);
 		},
 		destroy: () => clearTimeout(timer)
 	};

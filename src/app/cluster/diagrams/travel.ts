@@ -4,10 +4,9 @@ import { tween } from './tween.ts';
 
 /**
  * Svelte action that brings a new element to its place along a route.
- * @param routeOf returns the points that the element's centre passes, the last of which is its place. Undefined for no animation.
+ * @param route the points that the element's centre passes, the last of which is its place. Undefined for no animation.
  */
-export function travel(element: SVGElement, routeOf: () => Point[] | undefined) {
-	const route = routeOf();
+export function travel(element: SVGElement, route: Point[] | undefined) {
 	if (!route) return;
 	const end = route.at(-1)!;
 	const xAt = piecewise(

@@ -152,11 +152,10 @@
 </script>
 
 <section
-	class="explanation"
-	class:phone={isNarrow || settings.layout === 'phone'}
-	class:slotted={skip}
-	class:stepping={still}
-	class:single={still && !hasSteps}
+	class={[
+		'explanation',
+		{ phone: isNarrow || settings.layout === 'phone', slotted: skip, stepping: still, single: still && !hasSteps }
+	]}
 	id="explanation"
 	aria-label={settings.t.pane.explanation}
 	tabindex="-1"
@@ -165,7 +164,7 @@
 	{#if still && hasSteps}<MomentSteps {moments} {still} bind:takesFocus />{/if}
 	<div class="told">
 		{#if said}
-			{@const [main, rest] = reasonApart(said.parts, texts.because('', '')[1])}
+			{const [main, rest] = $derived(reasonApart(said.parts, texts.because('', '')[1]))}
 			<Sentence {main} {rest} time={hasTime ? said.time : undefined} {age} />
 			{#if !still && session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
@@ -186,17 +185,19 @@
 				class="button small save"
 				aria-label={texts.moments.save}
 				title={texts.moments.save}
-				onclick={onsave}><Icon name="save" size={14} />GIF</button
-			>{/if}
+				onclick={onsave}
+			>
+				<Icon name="save" size={14} />GIF
+			</button>{/if}
 		<button class="button small back" onclick={() => void moments.close()}>{settings.t.timeMachine.toNow}</button>
 	{:else}
 		{#if why && whyTexts}<why.Why {session} {problems} t={whyTexts} {canRewind} onleave={() => line.focus()} />{/if}
 		{#if skip}<div class="slot">{@render skip()}</div>{/if}
 		<div class="slot">
 			{#if isOffered}
-				<button class="button small offer" aria-label={texts.moments.openLong} onclick={open}
-					><Icon name="step-forward" size={14} /><span>{texts.moments.open}</span></button
-				>
+				<button class="button small offer" aria-label={texts.moments.openLong} onclick={open}>
+					<Icon name="step-forward" size={14} /><span>{texts.moments.open}</span>
+				</button>
 			{/if}
 		</div>
 		{@render children?.()}

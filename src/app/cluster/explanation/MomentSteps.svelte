@@ -41,8 +41,10 @@
 		aria-label={t.previous}
 		aria-disabled={still.index === 0}
 		onclick={() => step(-1)}
-		{onkeydown}><Icon name="chevron-left" /></button
+		{onkeydown}
 	>
+		<Icon name="chevron-left" />
+	</button>
 	<span class="position">{t.position(still.index + 1, count)}</span>
 	<button
 		class="button small"
@@ -50,8 +52,10 @@
 		aria-disabled={still.index === count - 1}
 		onclick={() => step(1)}
 		{onkeydown}
-		bind:this={forward}><Icon name="chevron-right" /></button
+		bind:this={forward}
 	>
+		<Icon name="chevron-right" />
+	</button>
 </div>
 
 <style>

@@ -79,9 +79,9 @@
 		{#if input || hasMarks}
 			<div class="buttons">
 				{#if input}
-					<button class="button small" disabled={session.time.isChanging} onclick={firstClick(() => onback!(input))}
-						>{t.goBack}</button
-					>
+					<button class="button small" disabled={session.time.isChanging} onclick={firstClick(() => onback!(input))}>
+						{t.goBack}
+					</button>
 				{/if}
 				{#if hasMarks}<button class="button small" onclick={show}>{t.show}</button>{/if}
 			</div>

@@ -40,16 +40,18 @@
 
 <!-- Wrap hyphenated flags and names in a span, so that the browser doesn't break lines inside them. -->
 {#snippet whole(words: string)}{#each words.split(/([\w.]{0,12}-[\w.-]{1,20})/) as piece, i (i)}{#if i % 2}<span
-				class="word">{piece}</span
-			>{:else}{piece}{/if}{/each}{/snippet}
+				class="word"
+			>
+				{piece}
+			</span>{:else}{piece}{/if}{/each}{/snippet}
 
 <div class="sentence" bind:contentRect={room}>
 	<p bind:this={text}>
 		{#if time !== undefined}<time>{formatClock(time)}</time>{/if}
 		{#if age}<span class="age">{age}</span>{/if}
-		<strong>{@render whole(shortened(main, form.words))}</strong>{#if rest && form.hasRest}<span class="rest"
-				>{@render whole(shortened(rest, form.words + 3))}</span
-			>{/if}
+		<strong>{@render whole(shortened(main, form.words))}</strong>{#if rest && form.hasRest}<span class="rest">
+				{@render whole(shortened(rest, form.words + 3))}
+			</span>{/if}
 	</p>
 </div>
 

@@ -58,13 +58,13 @@
 
 <Popover bind:open label={t.title} role="dialog" side={isLow ? 'above' : 'below'} align="end">
 	{#snippet trigger(opens)}
-		<button class="button small" aria-label={t.whyLong} bind:this={button} {@attach opens}
-			><Icon name="bolt" size={14} />{t.why}</button
-		>
+		<button class="button small" aria-label={t.whyLong} bind:this={button} {@attach opens}>
+			<Icon name="bolt" size={14} />{t.why}
+		</button>
 	{/snippet}
 	<ul tabindex="-1" data-first>
 		{#each shown as { chain }, i (i)}
-			{@const problem = tried?.key === key ? tried.problems[i]! : { chain, input: undefined }}
+			{const problem = $derived(tried?.key === key ? tried.problems[i]! : { chain, input: undefined })}
 			<li><ProblemNote {session} {problem} onshow={leave} onback={canRewind ? goBack : undefined} /></li>
 		{/each}
 		{#if problems.length > MAX_PROBLEMS}<li>{t.more(problems.length - MAX_PROBLEMS)}</li>{/if}

@@ -30,8 +30,10 @@
 				title="{t.count(count)} (Alt+B)"
 				aria-label={t.count(count)}
 				data-key="B"
-				{@attach opens}><Icon name="bolt" /><span>{count}</span></button
+				{@attach opens}
 			>
+				<Icon name="bolt" /><span>{count}</span>
+			</button>
 		{/snippet}
 		<div><BrokenList {session} onrepaired={() => (open = false)} /></div>
 	</Popover>

@@ -21,12 +21,12 @@
 <h2>{t.broken}</h2>
 <ul>
 	{#each broken as one (one.undo)}
-		{@const text = CLUSTER_TEXTS[settings.language].broken(one)}
+		{const text = $derived(CLUSTER_TEXTS[settings.language].broken(one))}
 		<li>
 			<span>{text}</span>
-			<button class="button small" aria-label={t.repairThis(text)} onclick={() => void repair(one.undo)}
-				>{t.repair}</button
-			>
+			<button class="button small" aria-label={t.repairThis(text)} onclick={() => void repair(one.undo)}>
+				{t.repair}
+			</button>
 		</li>
 	{/each}
 </ul>

@@ -76,11 +76,13 @@
 {#snippet foot()}
 	<span id="{uid}-foot">
 		{#if shown && 'command' in shown}
-			<code
-				><span class="dollar">{shown.machine} $</span>{#each shown.command.split(' ') as word, i (i)}{' '}<span
-						class="word">{word}</span
-					>{/each}</code
-			>
+			<code>
+				<span class="dollar">{shown.machine} $</span>{#each shown.command.split(' ') as word, i (i)}{' '}<span
+						class="word"
+					>
+						{word}
+					</span>{/each}
+			</code>
 		{:else if shown}
 			{t.obstacle(shown.obstacle)}
 		{/if}

@@ -81,8 +81,7 @@
 
 {#if isSheet}<div class="scrim" aria-hidden="true"></div>{/if}
 <div
-	class="menu popover"
-	class:sheet={isSheet}
+	class={['menu popover', { sheet: isSheet }]}
 	bind:this={menu}
 	bind:offsetWidth={width}
 	bind:offsetHeight={height}

@@ -153,11 +153,9 @@
 		{/if}
 		{#if page === 'machine'}
 			<p class="head">
-				<MachineGlyph {mark} /><strong>{machine}</strong><span
-					>{mark.state === 'none' ? t.role.machine : t.role[mark.shape]}{mark.address
-						? `${t.comma}${mark.address}`
-						: ''}</span
-				>
+				<MachineGlyph {mark} /><strong>{machine}</strong><span>
+					{mark.state === 'none' ? t.role.machine : t.role[mark.shape]}{mark.address ? `${t.comma}${mark.address}` : ''}
+				</span>
 			</p>
 			<button
 				class="row"
@@ -180,11 +178,13 @@
 		{/if}
 		{#snippet foot()}
 			{#if error}<span class="error">{error}</span>{:else if shown?.fault !== undefined || shown?.value}<span
-					class="dollar">$</span
+					class="dollar"
 				>
-				<code>fault {shown.fault ?? `${shown.value?.prefix} …`}</code><span class="key end">↵</span>{:else}<code
-					>{page === 'machine' || typeof page === 'string' ? machine : `${page.a}-${page.b}`}</code
-				>{/if}
+					$
+				</span>
+				<code>fault {shown.fault ?? `${shown.value?.prefix} …`}</code><span class="key end">↵</span>{:else}<code>
+					{page === 'machine' || typeof page === 'string' ? machine : `${page.a}-${page.b}`}
+				</code>{/if}
 		{/snippet}
 	</MenuFrame>
 {/if}

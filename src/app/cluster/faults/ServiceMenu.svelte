@@ -21,16 +21,16 @@
 </script>
 
 {#if band}
-	{@const { update } = band}
-	{@const details = [
+	{const { update } = $derived(band)}
+	{const details = $derived([
 		...(update ? [t.updating(update), t.progress(update, band.wanted)] : []),
 		...t.policies(band),
 		...(ended.length > 0 ? [t.earlier(ended.length)] : [])
-	]}
-	{@const facts = [
+	])}
+	{const facts = $derived([
 		[settings.t.fault.image, band.image],
 		[breaking.look.ports, t.ports(band)]
-	] as const}
+	] as const)}
 	<InspectMenu
 		{session}
 		{mark}

@@ -88,9 +88,9 @@
 	{#if error}<p class="error" role="alert">{error}</p>{/if}
 	<div class="buttons">
 		<button class="button" onclick={() => dialog.close()}>{t.cancel}</button>
-		<button class="button primary" bind:this={splitButton} disabled={!isSplit} onclick={() => void split()}
-			>{t.doSplit}</button
-		>
+		<button class="button primary" bind:this={splitButton} disabled={!isSplit} onclick={() => void split()}>
+			{t.doSplit}
+		</button>
 	</div>
 </dialog>
 

@@ -100,9 +100,9 @@
 	>
 		{#if decision}
 			<button class="row" role="menuitem" tabindex="-1" onclick={explain}>
-				<Icon name="question" /><span
-					>{task.state === 'pending' ? own.look.whyWaiting : own.look.whyHere(task.node)}</span
-				>
+				<Icon name="question" /><span>
+					{task.state === 'pending' ? own.look.whyWaiting : own.look.whyHere(task.node)}
+				</span>
 			</button>
 		{/if}
 		{#if hasFaults}

@@ -82,15 +82,15 @@
 				onchange={(chosen) => (isBehind = chosen)}
 			/>
 		{/if}
-		<p id="value-range" class:error={command === undefined}>
+		<p id="value-range" class={{ error: command === undefined }}>
 			{t.range(range.least, range.most, range.hasFractions === true)}
 		</p>
 		<p class="command"><span>$</span> <code>fault {command ?? `${fault.prefix} …`}</code></p>
 		{#if error}<p class="error" role="alert">{error}</p>{/if}
 		<div class="buttons">
-			<button type="button" class="button" onclick={() => dialog.close()}
-				>{CLUSTER_TEXTS[settings.language].breaking.cancel}</button
-			>
+			<button type="button" class="button" onclick={() => dialog.close()}>
+				{CLUSTER_TEXTS[settings.language].breaking.cancel}
+			</button>
 			<button class="button primary">{t.cause}</button>
 		</div>
 	</form>

@@ -23,21 +23,22 @@
 <MenuFrame {mark} label={title} {onclose}>
 	<p class="title">{title}</p>
 	{#if session.isCauseHidden}
-		<button class="row" role="menuitem" tabindex="-1" onclick={() => onclose(true)}
-			>{settings.t.explanation.veiled}</button
-		>
+		<button class="row" role="menuitem" tabindex="-1" onclick={() => onclose(true)}>
+			{settings.t.explanation.veiled}
+		</button>
 	{/if}
 	{#each session.isCauseHidden ? [] : links as event (event.seq)}
 		<button
-			class="row"
-			class:last={event.seq === seq}
+			class={['row', { last: event.seq === seq }]}
 			role="menuitem"
 			tabindex="-1"
 			onclick={() => {
 				void session.time.seekToEvent(event);
 				onclose(true);
-			}}><time>{formatClock(event.t)}</time><span>{explain(event, settings.language)}</span></button
+			}}
 		>
+			<time>{formatClock(event.t)}</time><span>{explain(event, settings.language)}</span>
+		</button>
 	{/each}
 </MenuFrame>
 

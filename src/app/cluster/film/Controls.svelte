@@ -23,8 +23,10 @@
 		aria-label={t[action]}
 		aria-keyshortcuts="Alt+P"
 		title="{t[action]} (Alt+P)"
-		onclick={() => player.toggle()}><Icon name={action} size={20} /></button
+		onclick={() => player.toggle()}
 	>
+		<Icon name={action} size={20} />
+	</button>
 	<div class="scrubber"><Scrubber {player} label={t.position} /></div>
 	<span class="remaining">{t.remaining(remaining)}</span>
 	{#if hasSpeed}<select
@@ -39,8 +41,10 @@
 		aria-label={t.asText}
 		aria-pressed={settings.asText}
 		title={t.asText}
-		onclick={() => settings.setAsText(!settings.asText)}><Icon name="list" /></button
+		onclick={() => settings.setAsText(!settings.asText)}
 	>
+		<Icon name="list" />
+	</button>
 	{@render children?.()}
 </div>
 

@@ -50,19 +50,18 @@
 	{/if}
 {/snippet}
 
-<div class="outer" use:outer.observe>
+<div class="outer" {@attach outer.observe}>
 	<!-- Screen readers use the caption and the text version, which is focusable so that the keyboard can scroll it. -->
 	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 	<div
-		class="place"
-		class:text={asText}
+		class={['place', { text: asText }]}
 		data-diagram={diagram}
 		inert={!asText && !onmachine}
 		tabindex={asText ? 0 : undefined}
 		style:zoom={zoom === 1 ? undefined : zoom}
-		use:place.observe
+		{@attach place.observe}
 	>
-		<div class="content" style:scale={scale === 1 ? undefined : scale} use:content.observe>
+		<div class="content" style:scale={scale === 1 ? undefined : scale} {@attach content.observe}>
 			{#if Diagram && place.width > 0}
 				<Diagram
 					{source}

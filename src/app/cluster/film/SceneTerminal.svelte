@@ -10,7 +10,7 @@
 		{#if machine}<span class="prompt">{machine}$</span>{/if}
 		{text.slice(0, typed)}<span class="untyped">{text.slice(typed)}</span>
 	</p>
-	{#each lines as line, i (i)}<p class="line" class:wraps={lines.length <= 2}>{line}</p>{/each}
+	{#each lines as line, i (i)}<p class={['line', { wraps: lines.length <= 2 }]}>{line}</p>{/each}
 {/snippet}
 
 <div class="terminal" style:--rows={rows}>

@@ -51,15 +51,14 @@
 	<div class="band">
 		<!-- In a paragraph, the lesson's styles would let a line break between code and its punctuation. -->
 		<div
-			class="caption"
-			class:unsaid={scene.pending?.what === 'caption'}
+			class={['caption', { unsaid: scene.pending?.what === 'caption' }]}
 			aria-live={isAnnounced ? 'polite' : 'off'}
 			aria-atomic="true"
 		>
 			{#if scene.skipped}<small>{scene.skipped}</small>{/if}
-			<Coded text={scene.caption.slice(0, lead)} /><span class:unsaid={scene.pending}
-				><Coded text={scene.caption.slice(lead)} /></span
-			>
+			<Coded text={scene.caption.slice(0, lead)} /><span class={{ unsaid: scene.pending }}>
+				<Coded text={scene.caption.slice(lead)} />
+			</span>
 		</div>
 		{#if scene.pending?.what === 'caption'}<div class="title" aria-hidden="true">{scene.pending.title}</div>{/if}
 		{@render children?.()}

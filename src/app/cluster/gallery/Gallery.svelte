@@ -65,17 +65,17 @@
 
 {#if !only}
 	<header>
-		<label
-			>Size <select bind:value={form}
-				>{#each ['full', 'low', 'phone', 'text'] as name (name)}<option>{name}</option>{/each}</select
-			></label
-		>
+		<label>
+			Size <select bind:value={form}>
+				{#each ['full', 'low', 'phone', 'text'] as name (name)}<option>{name}</option>{/each}
+			</select>
+		</label>
 		<label>Theme <select bind:value={theme}><option>light</option><option>dark</option></select></label>
-		<label
-			>Language <select bind:value={language}
-				>{#each LANGUAGES as tag (tag)}<option>{tag}</option>{/each}</select
-			></label
-		>
+		<label>
+			Language <select bind:value={language}>
+				{#each LANGUAGES as tag (tag)}<option>{tag}</option>{/each}
+			</select>
+		</label>
 		<label>Width <input type="range" min="300" max="1600" bind:value={width} /></label>
 		<label>Height <input type="range" min="160" max="900" bind:value={height} /></label>
 		<label><input type="checkbox" bind:checked={playing} /> time runs</label>
@@ -87,7 +87,7 @@
 {/if}
 {#each shown as one (one.name)}
 	{#each one.diagrams.filter((name) => !onlyDiagram || name === onlyDiagram) as name (name)}
-		{@const Diagram = diagramComponent(name)}
+		{const Diagram = $derived(diagramComponent(name))}
 		<section>
 			{#if !only}<h2>{one.name}, {name}: {one.about}</h2>{/if}
 			<div

@@ -26,10 +26,11 @@
 	{#each values as { value, label } (value)}
 		<label>
 			<input type="checkbox" checked={shown.has(value)} onchange={() => toggle(value)} />
-			<span
-				>{t.show} <code>{shortened(value)}</code>{#if label.trim()}{' '}<small>{t.after(shortened(label.trim()))}</small
-					>{/if}</span
-			>
+			<span>
+				{t.show} <code>{shortened(value)}</code>{#if label.trim()}{' '}<small>
+						{t.after(shortened(label.trim()))}
+					</small>{/if}
+			</span>
 		</label>
 	{/each}
 </fieldset>

@@ -47,19 +47,17 @@
 		<textarea readonly rows="4" value={markdown} onfocus={({ currentTarget }) => currentTarget.select()}></textarea>
 	</label>
 	{#if address}
-		<label class="choice"
-			><input type="checkbox" bind:checked={() => isLinked, (checked) => (wantsLink = checked)} />{t.link[
-				link.to
-			]}</label
-		>
+		<label class="choice">
+			<input type="checkbox" bind:checked={() => isLinked, (checked) => (wantsLink = checked)} />{t.link[link.to]}
+		</label>
 		{#if link.to === 'session'}<p class="warning">{t.linkHasInput}</p>{/if}
 	{:else if whyNoLink}
 		<p>{t.noLink[whyNoLink]}</p>
 	{/if}
 	<div class="choice">
-		<button class="button" aria-disabled={!markdown} onclick={() => void copy(markdown)}
-			><Icon name="copy" />{t.copy}</button
-		>
+		<button class="button" aria-disabled={!markdown} onclick={() => void copy(markdown)}>
+			<Icon name="copy" />{t.copy}
+		</button>
 		<span aria-live="polite">{copied?.markdown === markdown ? (copied.hasWorked ? t.copied : t.notCopied) : ''}</span>
 	</div>
 </div>

@@ -22,9 +22,9 @@
 <div class="preview">
 	<img src={isPlaying && gif ? gif : svgAddress(drawn.poster)} alt={drawn.alt.replaceAll('`', '')} />
 	{#if drawn.ms !== undefined}
-		<button class="button small" onclick={() => (isPlaying = !isPlaying)}
-			><Icon name={isPlaying ? 'pause' : 'play'} size={14} />{isPlaying ? t.stop : t.play}</button
-		>
+		<button class="button small" onclick={() => (isPlaying = !isPlaying)}>
+			<Icon name={isPlaying ? 'pause' : 'play'} size={14} />{isPlaying ? t.stop : t.play}
+		</button>
 	{/if}
 </div>
 

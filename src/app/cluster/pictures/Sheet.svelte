@@ -50,7 +50,7 @@
 			else animation.cancel();
 		}
 		// With reduced motion, the diagrams outline what has just changed. A picture is the same for every author.
-		for (const mark of sheet.querySelectorAll('.changed')) mark.classList.remove('changed');
+		for (const mark of sheet.querySelectorAll('[data-changed]')) mark.removeAttribute('data-changed');
 		return sheet;
 	}
 
@@ -79,8 +79,7 @@
 </script>
 
 <div
-	class="sheet"
-	class:film={isFilm}
+	class={['sheet', { film: isFilm }]}
 	lang={language}
 	inert
 	style:width="{WIDTH}px"

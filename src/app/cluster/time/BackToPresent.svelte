@@ -16,8 +16,10 @@
 		class="button small"
 		{@attach keepTypingFocus(session, settings)}
 		title={`${texts.toNow} (End)`}
-		onclick={() => void session.time.toNow()}>{texts.toNow}</button
-	>{/if}
+		onclick={() => void session.time.toNow()}
+	>
+		{texts.toNow}
+	</button>{/if}
 
 <style>
 	button {

@@ -39,8 +39,10 @@
 		disabled={idle}
 		aria-label={texts.back}
 		title={`${texts.back} (Alt+,)`}
-		onclick={() => void session.time.step(-1)}><Icon name="step-back" /></button
+		onclick={() => void session.time.step(-1)}
 	>
+		<Icon name="step-back" />
+	</button>
 {/snippet}
 
 {#snippet forward()}
@@ -49,22 +51,21 @@
 		disabled={idle}
 		aria-label={t.step}
 		title={`${t.step} (Alt+.)`}
-		onclick={session.playback.stepEvent}><Icon name="step-forward" /></button
+		onclick={session.playback.stepEvent}
 	>
+		<Icon name="step-forward" />
+	</button>
 {/snippet}
 
 <section
-	class="controls"
-	class:compact
-	class:closable={onclose}
-	class:as-text={settings.asText && !compact}
+	class={['controls', { compact, closable: onclose, 'as-text': settings.asText && !compact }]}
 	id="time"
 	data-playing={playing}
 	aria-label={settings.t.pane.time}
 	tabindex="-1"
 >
 	{#if !compact}
-		<div class="clock" class:past={isPast}>
+		<div class={['clock', { past: isPast }]}>
 			<time>{formatClock(session.now)}</time>
 			<span>{isPast ? texts.past : session.playback.status.waiting ? t.waiting : playing ? t.virtual : t.paused}</span>
 		</div>
@@ -78,8 +79,9 @@
 			aria-label={playing ? t.pause : t.play}
 			title={`${playing ? t.pause : t.play} (Alt+P)`}
 			onclick={() => (playing ? session.playback.pause() : session.playback.play())}
-			><Icon name={playing ? 'pause' : 'play'} /></button
 		>
+			<Icon name={playing ? 'pause' : 'play'} />
+		</button>
 		{#if !compact}{@render forward()}<SpeedControl {session} />{/if}
 		{#if !compact || !isPast}<UndoButtons {session} {idle} />{:else}{@render back()}{/if}
 		<!--
@@ -87,14 +89,14 @@
 		-->
 		{#if compact && (isPast || !session.time.canRedo)}{@render forward()}{/if}
 	</div>
-	{#if compact}<time class="small" class:past={isPast}>{formatClock(session.now)}</time>{:else}<span class="line"
+	{#if compact}<time class={['small', { past: isPast }]}>{formatClock(session.now)}</time>{:else}<span class="line"
 		></span>{/if}
 	<!--
 		The compact bar always draws the timeline. On narrow pages, its text alternative is shown below the diagram's text
 		instead.
 	-->
 	{#if settings.asText && !compact}
-		{@const text = TIMELINE_TEXT.current}
+		{const text = $derived(TIMELINE_TEXT.current)}
 		{#if text}<text.default {session} />{/if}
 	{:else}<Timeline {session} {compact} />{/if}
 	{#if isPast}
@@ -104,9 +106,9 @@
 		<SpeedControl {session} compact />
 	{/if}
 	{#if onclose}
-		<button class="icon-button close" aria-label={t.closeTimeline} title={t.closeTimeline} onclick={onclose}
-			><Icon name="cross" size={14} /></button
-		>
+		<button class="icon-button close" aria-label={t.closeTimeline} title={t.closeTimeline} onclick={onclose}>
+			<Icon name="cross" size={14} />
+		</button>
 	{/if}
 </section>
 

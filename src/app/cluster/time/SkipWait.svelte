@@ -26,8 +26,10 @@
 		onpointerleave={() => (isHovered = false)}
 		onfocus={({ currentTarget }) => (hasFocus = currentTarget.matches(':focus-visible'))}
 		onblur={() => queueMicrotask(() => (hasFocus = false))}
-		{@attach keepTypingFocus(session, settings)}>{t.skipWait}<span aria-hidden="true">»</span></button
+		{@attach keepTypingFocus(session, settings)}
 	>
+		{t.skipWait}<span aria-hidden="true">»</span>
+	</button>
 {/if}
 
 <style>

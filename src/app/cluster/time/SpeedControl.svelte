@@ -31,7 +31,7 @@
 
 <Popover bind:open label={t.speed} side="above" align="end" role="dialog">
 	{#snippet trigger(opens)}
-		<button class="button speed" class:compact aria-label={t.speedOf(name(speed))} title={t.speed} {@attach opens}>
+		<button class={['button speed', { compact }]} aria-label={t.speedOf(name(speed))} title={t.speed} {@attach opens}>
 			{name(speed)}{#if !compact}<Icon name="chevron-down" size={14} />{/if}
 		</button>
 	{/snippet}
@@ -50,7 +50,7 @@
 		/>
 		<div class="marks">
 			{#each SPEEDS as value (value)}
-				<button class:here={value === speed} onclick={() => choose(value)}>{value}</button>
+				<button class={{ here: value === speed }} onclick={() => choose(value)}>{value}</button>
 			{/each}
 		</div>
 		<p>{t.collapsed}</p>

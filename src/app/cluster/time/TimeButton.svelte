@@ -17,9 +17,9 @@
 	{:else if session.facts.pastView}
 		<button class="button small" onclick={() => void session.time.toNow()}>{settings.t.timeMachine.toNow}</button>
 	{:else if pause.isShown}
-		<button class="icon-button" aria-label={settings.t.time.play} onclick={session.playback.play}
-			><Icon name="play" size={14} /></button
-		>
+		<button class="icon-button" aria-label={settings.t.time.play} onclick={session.playback.play}>
+			<Icon name="play" size={14} />
+		</button>
 	{:else}
 		<SkipWait {session} />
 	{/if}

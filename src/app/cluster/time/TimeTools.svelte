@@ -44,8 +44,10 @@
 				class="button small primary"
 				{@attach keepTypingFocus(session, settings)}
 				title={`${t.play} (Alt+P)`}
-				onclick={session.playback.play}><Icon name="play" size={12} />{t.play}</button
+				onclick={session.playback.play}
 			>
+				<Icon name="play" size={12} />{t.play}
+			</button>
 		{:else}
 			{#if speed !== 1 && !idle}
 				<time>{formatClock(session.now)}</time>
@@ -54,8 +56,10 @@
 					{@attach keepTypingFocus(session, settings)}
 					title={t.normalSpeed}
 					aria-label={`${speed}×: ${t.normalSpeed}`}
-					onclick={() => session.playback.setSpeed(1)}>{speed}×<Icon name="cross" size={12} /></button
+					onclick={() => session.playback.setSpeed(1)}
 				>
+					{speed}×<Icon name="cross" size={12} />
+				</button>
 			{/if}
 			{#if hasSkip}<SkipWait {session} />{/if}
 		{/if}
@@ -68,8 +72,9 @@
 			aria-label={t.timeline}
 			title={`${t.timeline} (Alt+M)`}
 			onclick={() => workspace.setOpen('timeline', !isOpen)}
-			>{t.timeline}<span class:turned={isOpen}><Icon name="chevron-down" size={14} /></span></button
-		>{/if}
+		>
+			{t.timeline}<span class={{ turned: isOpen }}><Icon name="chevron-down" size={14} /></span>
+		</button>{/if}
 </div>
 
 <style>

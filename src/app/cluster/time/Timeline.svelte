@@ -184,7 +184,11 @@
 	});
 </script>
 
-<div class="timeline" class:compact style:zoom={settings.scale === 1 ? undefined : settings.scale} use:size.observe>
+<div
+	class={['timeline', { compact }]}
+	style:zoom={settings.scale === 1 ? undefined : settings.scale}
+	{@attach size.observe}
+>
 	<span id="timeline-summary" hidden>{t.timeline}: {summary}</span>
 	<svg
 		{width}
@@ -215,17 +219,17 @@
 				<rect x={gap.from} y=".5" width={gap.width} height="15" class="gap"><title>{t.nobody}</title></rect>
 			{/each}
 			{#each picture.reigns as reign (reign.key)}
-				{@const start = Math.max(0, reign.from)}
-				{@const room = Math.min(width, reign.from + reign.width) - start}
-				{@const label = compact ? undefined : termLabel(t.term(reign.term), reign.leader, room)}
-				<g class="reign" class:present={reign.present}>
-					<rect x={reign.from} y=".5" width={reign.width} height="15"
-						><title>{t.term(reign.term)}, {reign.leader}</title></rect
-					>
+				{const start = $derived(Math.max(0, reign.from))}
+				{const room = $derived(Math.min(width, reign.from + reign.width) - start)}
+				{const label = $derived(compact ? undefined : termLabel(t.term(reign.term), reign.leader, room))}
+				<g class={['reign', { present: reign.present }]}>
+					<rect x={reign.from} y=".5" width={reign.width} height="15">
+						<title>{t.term(reign.term)}, {reign.leader}</title>
+					</rect>
 					{#if label}
-						<text x={start + TERM_LABEL.padding} y="12" aria-hidden="true"
-							>{label.term}<tspan dx={label.term ? TERM_LABEL.gap : 0} class="leader">{label.leader}</tspan></text
-						>
+						<text x={start + TERM_LABEL.padding} y="12" aria-hidden="true">
+							{label.term}<tspan dx={label.term ? TERM_LABEL.gap : 0} class="leader">{label.leader}</tspan>
+						</text>
 					{/if}
 				</g>
 			{/each}
@@ -237,24 +241,25 @@
 				{#if moment.kind === 'command'}
 					<path class="command" d="M-4 5h8L0 11z"><title>{`${formatClock(moment.t)} ${moment.text}`}</title></path>
 				{:else if moment.kind === 'fault'}
-					<path class="fault" d="M1.5 3-4 11h3.2l-1 6L4 9.5H.8z"
-						><title>{`${formatClock(moment.t)} ${moment.text}`}</title></path
-					>
+					<path class="fault" d="M1.5 3-4 11h3.2l-1 6L4 9.5H.8z">
+						<title>{`${formatClock(moment.t)} ${moment.text}`}</title>
+					</path>
 				{:else}
-					<g class="step" class:here={moment.seq === picture.lastStep} transform="translate(0 {compact ? 7 : 15})">
+					<g class={['step', { here: moment.seq === picture.lastStep }]} transform="translate(0 {compact ? 7 : 15})">
 						<polygon points={hexagon(compact ? 4 : moment.text.length > 1 ? 9 : 8)} />
-						{#if !compact}<text y="3.6" class:long={moment.text.length > 1}>{moment.text}</text>{/if}
+						{#if !compact}<text y="3.6" class={{ long: moment.text.length > 1 }}>{moment.text}</text>{/if}
 					</g>
 				{/if}
 			</g>
 		{/each}
 		{#if picture.cause !== undefined}
-			{@const isBefore = picture.cause > CAUSE_LABEL_WIDTH}
+			{const isBefore = $derived(picture.cause > CAUSE_LABEL_WIDTH)}
 			<g class="cause" transform="translate({picture.cause} {picture.base})">
 				<path d="M0 -14V{compact ? 14 : 28}" />
 				<!-- Prefer the left side, because the marker for the learner's arrival follows closely on the right. -->
-				{#if !compact}<text class:before={isBefore} x={isBefore ? -4 : 4} y={isBefore ? 28 : 31}>{texts.cause}</text
-					>{/if}
+				{#if !compact}<text class={{ before: isBefore }} x={isBefore ? -4 : 4} y={isBefore ? 28 : 31}>
+						{texts.cause}
+					</text>{/if}
 			</g>
 		{/if}
 		{#if session.facts.pastView}

@@ -38,9 +38,9 @@
 	<table>
 		<caption class="visually-hidden">{t.timeline}</caption>
 		<thead>
-			<tr
-				>{#each t.head as head (head)}<th scope="col">{head}</th>{/each}</tr
-			>
+			<tr>
+				{#each t.head as head (head)}<th scope="col">{head}</th>{/each}
+			</tr>
 		</thead>
 		<tbody>
 			{#each table.rows as row (row.seq)}

@@ -37,8 +37,10 @@
 			disabled={idle}
 			aria-label={texts.redo}
 			title={`${texts.redo} (Ctrl+Shift+Z)`}
-			onclick={() => void session.time.redo()}><Icon name="redo" /></button
+			onclick={() => void session.time.redo()}
 		>
+			<Icon name="redo" />
+		</button>
 	{/if}
 {/snippet}
 
@@ -49,8 +51,10 @@
 			disabled={idle}
 			aria-label={texts.open(others + 1)}
 			title={texts.open(others + 1)}
-			onclick={() => (isOpen = true)}><Icon name="branch" /></button
+			onclick={() => (isOpen = true)}
 		>
+			<Icon name="branch" />
+		</button>
 	{/if}
 {/snippet}
 
@@ -68,8 +72,10 @@
 			disabled={idle || !canUndo}
 			aria-label={texts.undo}
 			title={`${texts.undo} (Ctrl+Z)`}
-			onclick={() => void session.time.undo()}><Icon name="undo" size={14} /><span>{texts.undoShort}</span></button
+			onclick={() => void session.time.undo()}
 		>
+			<Icon name="undo" size={14} /><span>{texts.undoShort}</span>
+		</button>
 	{/if}
 {:else}
 	<button
@@ -78,13 +84,15 @@
 		disabled={idle || !canUndo}
 		aria-label={texts.undo}
 		title={`${texts.undo} (Ctrl+Z)`}
-		onclick={() => void session.time.undo()}><Icon name="undo" /></button
+		onclick={() => void session.time.undo()}
 	>
+		<Icon name="undo" />
+	</button>
 	{@render redo()}
 	{@render branches()}
 {/if}
 {#if isOpen}
-	{@const part = BRANCHES.current}
+	{const part = $derived(BRANCHES.current)}
 	{#if part}<part.default {session} onclose={() => (isOpen = false)} />{/if}
 {/if}
 

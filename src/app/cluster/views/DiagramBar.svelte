@@ -48,31 +48,35 @@
 	);
 </script>
 
-<div class="bar" class:touch={settings.touch}>
+<div class={['bar', { touch: settings.touch }]}>
 	<DiagramTabs names={tabs} />
 	<MoreMenu {session} {tabs} {oncut} />
 	<div class="tools">
 		{@render children()}
 		{#each extras as extra (extra)}
-			{@const isOpen = workspace.isOpen(extra)}
-			<button class="button ghost small extra" aria-pressed={isOpen} onclick={() => workspace.setOpen(extra, !isOpen)}
-				><Icon name={isOpen ? 'check' : 'add'} size={14} />{t.extras[extra]}</button
-			>
+			{const isOpen = $derived(workspace.isOpen(extra))}
+			<button class="button ghost small extra" aria-pressed={isOpen} onclick={() => workspace.setOpen(extra, !isOpen)}>
+				<Icon name={isOpen ? 'check' : 'add'} size={14} />{t.extras[extra]}
+			</button>
 		{/each}
 		{#if !workspace.isQuiet || settings.asText}<button
 				class="button ghost small text"
 				aria-pressed={settings.asText}
 				aria-label={t.asText}
 				title={`${t.asText} (Alt+X)`}
-				onclick={() => settings.setAsText(!settings.asText)}><Icon name="list" /><span>{t.asText}</span></button
-			>{/if}
+				onclick={() => settings.setAsText(!settings.asText)}
+			>
+				<Icon name="list" /><span>{t.asText}</span>
+			</button>{/if}
 		{#if workspace.enlarged === 'diagram'}
 			<button
 				class="icon-button"
 				aria-label={settings.t.pane.shrink}
 				title={`${settings.t.pane.shrink} (Alt+Z)`}
-				onclick={() => (workspace.enlarged = undefined)}><Icon name="shrink" /></button
+				onclick={() => (workspace.enlarged = undefined)}
 			>
+				<Icon name="shrink" />
+			</button>
 		{/if}
 	</div>
 </div>

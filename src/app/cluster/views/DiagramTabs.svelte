@@ -32,8 +32,8 @@
 
 <div bind:this={list} class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
 	{#each names as name (name)}
-		{@const text = settings.t.diagramNames[name][settings.touch ? 1 : 0]}
-		{@const hasNews = workspace.diagram.unseen.includes(name)}
+		{const text = $derived(settings.t.diagramNames[name][settings.touch ? 1 : 0])}
+		{const hasNews = $derived(workspace.diagram.unseen.includes(name))}
 		<button
 			role="tab"
 			data-name={name}
@@ -42,8 +42,9 @@
 			title={hasNews ? settings.t.diagram.withNews(text) : undefined}
 			tabindex={name === workspace.focus ? 0 : -1}
 			onclick={() => workspace.choose(name)}
-			>{text}{#if hasNews}<span class="dot"></span>{/if}</button
 		>
+			{text}{#if hasNews}<span class="dot"></span>{/if}
+		</button>
 	{/each}
 </div>
 

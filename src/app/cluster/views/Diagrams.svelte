@@ -1,6 +1,7 @@
 <!-- @component The diagram panel, which shows the selected diagram below its tabs. -->
 <script lang="ts">
 	import { untrack, type Component } from 'svelte';
+	import { fromAction } from 'svelte/attachments';
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { highlightMarks } from '../diagrams/frame/highlight-marks.ts';
@@ -191,14 +192,12 @@
 <!-- Hide the diagrams while the simulation is catching up, because they'd show an outdated state. -->
 <section
 	style:visibility={session.preview && 'hidden'}
-	class="diagrams"
-	class:reveals={!workspace.step()?.show.includes('controls')}
-	class:fills={room === undefined}
+	class={['diagrams', { reveals: !workspace.step()?.show.includes('controls'), fills: room === undefined }]}
 	id="diagram"
 	aria-label={settings.t.pane.diagram}
 	tabindex="-1"
 >
-	<div use:head.observe>
+	<div {@attach head.observe}>
 		{#if hasBar}
 			<DiagramBar {session} oncut={() => (cutting = { start: undefined })}>
 				{#if hasFaults && FAULT_TOOLS.current}<FAULT_TOOLS.current.BrokenButton {session} />{/if}
@@ -211,7 +210,7 @@
 		style:height={pixels(height)}
 		style:--unzoom={1 / settings.scale}
 		bind:this={area}
-		use:longPress={onmenu}
+		{@attach fromAction(longPress, () => onmenu)}
 	>
 		<div class="place" bind:this={drawing}>
 			<!--
@@ -223,10 +222,13 @@
 				<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 				<div
 					class="focus"
-					use:place.observe
-					use:content.observe
-					use:lineStart={(start) =>
-						(cutting = onmachine || settings.asText || session.machines.length < 2 ? undefined : { start })}
+					{@attach place.observe}
+					{@attach content.observe}
+					{@attach fromAction(
+						lineStart,
+						() => (start) =>
+							(cutting = onmachine || settings.asText || session.machines.length < 2 ? undefined : { start })
+					)}
 					style:user-select={cutting ? 'none' : undefined}
 					style:zoom={settings.scale === 1 ? undefined : settings.scale}
 					role={hasBar ? 'tabpanel' : 'group'}
@@ -248,7 +250,7 @@
 							<div class="broken page-sized"><FAULT_TOOLS.current.BrokenList {session} /></div>
 						{/if}
 						{#if settings.asText && (settings.touch || settings.layout === 'sheet') && workspace.isOpen('timeline')}
-							{@const text = TIMELINE_TEXT.current}
+							{const text = $derived(TIMELINE_TEXT.current)}
 							{#if text}<text.default {session} />{/if}
 						{/if}
 					{/if}
@@ -266,7 +268,7 @@
 				{@render workspace.figure()}
 			</div>{/if}
 	</div>
-	<div use:foot.observe>
+	<div {@attach foot.observe}>
 		{#if isDebrief && hasBar && !viewer && drawing && Clues}<Clues {session} diagram={drawing} />{/if}
 	</div>
 	{@render workspace.testShow?.picture()}

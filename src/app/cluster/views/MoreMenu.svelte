@@ -18,11 +18,11 @@
 
 <Popover bind:open label={t.moreTitle} lazy={MORE_ROWS} closesOnChoice>
 	{#snippet trigger(opens)}
-		<button class="more" aria-label={hasNews ? t.withNews(t.more) : undefined} {@attach opens}
-			>{t.more}{#if hasNews}<span class="dot"></span>{/if}<Icon name="chevron-down" size={14} /></button
-		>
+		<button class="more" aria-label={hasNews ? t.withNews(t.more) : undefined} {@attach opens}>
+			{t.more}{#if hasNews}<span class="dot"></span>{/if}<Icon name="chevron-down" size={14} />
+		</button>
 	{/snippet}
-	{@const rows = MORE_ROWS.current}
+	{const rows = $derived(MORE_ROWS.current)}
 	{#if rows}<rows.default {session} {tabs} {oncut} />{/if}
 </Popover>
 

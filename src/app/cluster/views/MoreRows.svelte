@@ -24,40 +24,41 @@
 </script>
 
 {#each names.filter((name, i) => i >= FIXED_TAB_COUNT || !tabs.includes(name)) as name (name)}
-	{@const text = settings.t.diagramNames[name][0]}
-	{@const hasNews = workspace.diagram.unseen.includes(name)}
+	{const text = $derived(settings.t.diagramNames[name][0])}
+	{const hasNews = $derived(workspace.diagram.unseen.includes(name))}
 	<button
 		class="row"
 		role="menuitem"
 		data-diagram={name}
 		aria-label={hasNews ? t.withNews(text) : undefined}
 		onclick={() => workspace.choose(name)}
-		><Icon path={DIAGRAMS[name].icon} />{text}{#if hasNews}<span class="dot"></span>{/if}</button
 	>
+		<Icon path={DIAGRAMS[name].icon} />{text}{#if hasNews}<span class="dot"></span>{/if}
+	</button>
 {/each}
 {#if names.includes('raft')}
 	<hr />
 	{#each extras as extra (extra)}
-		<SwitchRow name={extra} isOn={workspace.isOpen(extra)} onchange={(on) => switchExtra(extra, on)}
-			>{t.extras[extra]}</SwitchRow
-		>
+		<SwitchRow name={extra} isOn={workspace.isOpen(extra)} onchange={(on) => switchExtra(extra, on)}>
+			{t.extras[extra]}
+		</SwitchRow>
 	{/each}
 	<hr />
 {/if}
 {#if workspace.isQuiet}
 	<SwitchRow name="text" isOn={settings.asText} onchange={(on) => settings.setAsText(on)}>{t.asText}</SwitchRow>
-	<SwitchRow name="timeline" isOn={workspace.isOpen('timeline')} onchange={(on) => workspace.setOpen('timeline', on)}
-		>{settings.t.time.timeline}</SwitchRow
-	>
+	<SwitchRow name="timeline" isOn={workspace.isOpen('timeline')} onchange={(on) => workspace.setOpen('timeline', on)}>
+		{settings.t.time.timeline}
+	</SwitchRow>
 	<hr />
 {/if}
-<button class="row" role="menuitem" disabled={session.machines.length < 2 || settings.asText} onclick={oncut}
-	><Icon name="cut" />{settings.t.fault.cutTool}</button
->
+<button class="row" role="menuitem" disabled={session.machines.length < 2 || settings.asText} onclick={oncut}>
+	<Icon name="cut" />{settings.t.fault.cutTool}
+</button>
 {#if !settings.touch}
-	<button class="row" role="menuitem" onclick={() => (workspace.enlarged = isEnlarged ? undefined : 'diagram')}
-		><Icon name={isEnlarged ? 'shrink' : 'expand'} />{settings.t.pane[isEnlarged ? 'shrink' : 'enlarge']}</button
-	>
+	<button class="row" role="menuitem" onclick={() => (workspace.enlarged = isEnlarged ? undefined : 'diagram')}>
+		<Icon name={isEnlarged ? 'shrink' : 'expand'} />{settings.t.pane[isEnlarged ? 'shrink' : 'enlarge']}
+	</button>
 {/if}
 {#if viewpoints}
 	<hr />

@@ -10,8 +10,8 @@ export class ContentHeight {
 	/** @param onheight called with the content's height in page pixels, after the element's CSS zoom has been applied */
 	constructor(private readonly onheight: (height: number) => void) {}
 
-	/** Svelte action that starts observing the scrollable element. */
-	observe = (scroller: HTMLElement) => {
+	/** Svelte attachment that starts observing the scrollable element. */
+	observe = (scroller: HTMLElement): (() => void) => {
 		this.scroller = scroller;
 		const sizes = new ResizeObserver(this.measureSoon);
 		const follow = (): void => {
@@ -22,12 +22,10 @@ export class ContentHeight {
 		children.observe(scroller, { childList: true });
 		scroller.addEventListener('scroll', this.measureSoon);
 		follow();
-		return {
-			destroy: () => {
-				sizes.disconnect();
-				children.disconnect();
-				clearTimeout(this.timer);
-			}
+		return () => {
+			sizes.disconnect();
+			children.disconnect();
+			clearTimeout(this.timer);
 		};
 	};
 

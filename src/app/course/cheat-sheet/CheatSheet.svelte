@@ -39,15 +39,15 @@
 </svelte:head>
 
 {#snippet topicLink(topic: string, name: string)}
-	{@const entry = idOfTopic(topic)}
+	{const entry = $derived(idOfTopic(topic))}
 	<li><a href={writeRoute({ page: 'cheat-sheet', entry })} onclick={() => show(entry)}>{name}</a></li>
 {/snippet}
 
 <main class="cheat-sheet" bind:this={main} aria-busy={!loaded || undefined}>
 	{#if loaded}
-		{@const { sheet, words } = loaded}
-		{@const example = sheet.topics[0]?.commands.at(-1)?.at.reference ?? '1.1'}
-		{@const [lesson = '', step = ''] = example.split('.')}
+		{const { sheet, words } = $derived(loaded)}
+		{const example = $derived(sheet.topics[0]?.commands.at(-1)?.at.reference ?? '1.1')}
+		{const [lesson = '', step = ''] = $derived(example.split('.'))}
 		<header>
 			<h1 tabindex="-1">{words.title}</h1>
 			{#if sheet.lessons.length === 0}

@@ -21,22 +21,25 @@
 </script>
 
 <li>
-	<a class="command" class:bare={!command.help} class:marked={marked === id} data-entry={id} href={linkTo(command.at)}>
+	<a class={['command', { bare: !command.help, marked: marked === id }]} data-entry={id} href={linkTo(command.at)}>
 		<span class="reference">{command.at.reference}</span>
 		<code><b>{command.name}</b> {command.args}</code>
 		<span class="about">
 			{#if command.help}<span lang={SOURCE_LANGUAGE}>{command.help}</span>{/if}
-			<span class="step" class:unprinted={hasHelp}>{command.at.title}</span>
+			<span class={['step', { unprinted: hasHelp }]}>{command.at.title}</span>
 		</span>
 	</a>
 	{#if command.flags.length > 0}
 		<ul>
 			{#each command.flags as flag (flag.name)}
-				{@const entry = idOfFlag(command, flag)}
+				{const entry = $derived(idOfFlag(command, flag))}
 				<li>
-					<a class:marked={marked === entry} data-entry={entry} href={linkTo(flag.at)} title={flag.help}>
-						<code>{flag.short ? `${flag.short}, ` : ''}{flag.name}<span>{flag.value}</span></code
-						>{#if flag.at.reference !== command.at.reference}<span class="reference">{flag.at.reference}</span>{/if}
+					<a class={{ marked: marked === entry }} data-entry={entry} href={linkTo(flag.at)} title={flag.help}>
+						<code>
+							{flag.short ? `${flag.short}, ` : ''}{flag.name}<span>{flag.value}</span>
+						</code>{#if flag.at.reference !== command.at.reference}<span class="reference">
+								{flag.at.reference}
+							</span>{/if}
 					</a>
 				</li>
 			{/each}

@@ -28,7 +28,7 @@
 	{#each rows as { path, at, isIgnored, indent, name, value, isNew } (path)}
 		<li style:--indent={indent}>
 			{#if at}
-				<a class:marked={marked === path} data-entry={path} href={linkTo(at)}>
+				<a class={{ marked: marked === path }} data-entry={path} href={linkTo(at)}>
 					<code><b>{name}</b>{value}</code>
 					{#if isIgnored}<strong>{ignored}</strong>{:else if isNew}<span class="step">{at.title}</span>{/if}
 					<span class="reference">{at.reference}</span>

@@ -13,20 +13,20 @@
 	<ol aria-label={words.commands} translate="no">
 		{#each lines as { lead, isChosen, isEvent, pieces }, i (i)}
 			{#if isEvent}
-				{@const { text, control } = pieces[0]!}
+				{const { text, control } = $derived(pieces[0]!)}
 				<li class="event" translate="yes">
 					{#if control}<mark>{text}</mark>{:else}{text}{/if}
 				</li>
 			{:else}
 				<li>
-					<span class="lead"
-						>{#if isChosen}<mark>{lead}</mark>{:else}{lead}{/if}</span
-					>
-					<span class="line"
-						>{#each pieces as { text, control }, k (k)}{#if control}<mark><CodeWords {text} /></mark>{:else}<CodeWords
+					<span class="lead">
+						{#if isChosen}<mark>{lead}</mark>{:else}{lead}{/if}
+					</span>
+					<span class="line">
+						{#each pieces as { text, control }, k (k)}{#if control}<mark><CodeWords {text} /></mark>{:else}<CodeWords
 									{text}
-								/>{/if}{/each}</span
-					>
+								/>{/if}{/each}
+					</span>
 				</li>
 			{/if}
 		{/each}

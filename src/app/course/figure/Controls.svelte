@@ -21,8 +21,8 @@
 	{#if control.kind === 'button'}
 		<button type="button" class="button primary" onclick={() => player.press(control.name)}>{control.label}</button>
 	{:else}
-		{@const value = player.setting[control.name]!}
-		{@const onchange = (position: number) => player.choose(control.name, position)}
+		{const value = $derived(player.setting[control.name]!)}
+		{const onchange = $derived((position: number) => player.choose(control.name, position))}
 		<div class="dial">
 			<span aria-hidden="true">{control.label}</span>
 			{#if control.kind === 'slider'}
@@ -44,8 +44,9 @@
 		Render all labels and hide the inactive ones, so that the button's width stays constant and the row doesn't rewrap.
 	-->
 	<span class="words">
-		{#each Object.values(TOGGLES) as { word } (word)}<span class:other={word !== toggle.word}>{words[word]}</span
-			>{/each}
+		{#each Object.values(TOGGLES) as { word } (word)}<span class={{ other: word !== toggle.word }}>
+				{words[word]}
+			</span>{/each}
 	</span>
 </button>
 

@@ -83,9 +83,9 @@
 			{/snippet}
 			{#if name}
 				{#each ['element', 'frame'] as const as kind (kind)}
-					<button type="button" class="row" role="menuitem" onclick={() => attempt(() => copyCode(kind))}
-						><Icon name="copy" />{words.embed[kind]}</button
-					>
+					<button type="button" class="row" role="menuitem" onclick={() => attempt(() => copyCode(kind))}>
+						<Icon name="copy" />{words.embed[kind]}
+					</button>
 				{/each}
 			{/if}
 			<button
@@ -93,8 +93,10 @@
 				class="row"
 				role="menuitem"
 				disabled={player.state === 'failed'}
-				onclick={() => attempt(save)}><Icon name="save" />{words.save}</button
+				onclick={() => attempt(save)}
 			>
+				<Icon name="save" />{words.save}
+			</button>
 		</Popover>
 	</div>
 	<div aria-live="polite">

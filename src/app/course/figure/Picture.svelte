@@ -44,7 +44,7 @@
 	$effect.pre(() => void (place.width = width));
 </script>
 
-{#if Diagram}<div class:drawn={!asText}>
+{#if Diagram}<div class={{ drawn: !asText }}>
 		{#if figure.show.includes('heartbeats')}<Heartbeats {cluster} {now} {width} {language} {asText} />{/if}
 		<Diagram
 			{source}

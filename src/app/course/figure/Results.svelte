@@ -25,12 +25,12 @@
 	});
 </script>
 
-<div class="results" class:untouched={!player.hasInteracted}>
+<div class={['results', { untouched: !player.hasInteracted }]}>
 	<div class="present">
 		{#if player.state === 'failed'}
 			<p class="failure">{words.failed} <small lang="en">{player.failure}</small></p>
 		{:else}
-			<p class="result" class:held={!isShown} class:reached={isReached}>
+			<p class={['result', { held: !isShown, reached: isReached }]}>
 				<Coded text={result?.result ?? ''} />
 			</p>
 			{#if !isShown}<p class="clock">{clock}</p>{/if}
@@ -43,7 +43,7 @@
 		</p>
 	{/if}
 	{#if figure.goal}
-		<p class="goal" class:reached={isReached}>
+		<p class={['goal', { reached: isReached }]}>
 			<Icon name={isReached ? 'check' : 'flag'} size={14} />
 			<span><b>{isReached ? words.reached : words.goal}</b> <Coded text={figure.goal.say} /></span>
 		</p>

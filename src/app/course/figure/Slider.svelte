@@ -29,7 +29,7 @@
 	onchange={({ currentTarget }) => onchange(currentTarget.valueAsNumber)}
 />
 <b aria-hidden="true">
-	{#each dial.positions as { label }, at (at)}<span class:other={at !== shown}>{label}</span>{/each}
+	{#each dial.positions as { label }, at (at)}<span class={{ other: at !== shown }}>{label}</span>{/each}
 </b>
 
 <style>

@@ -43,21 +43,19 @@
 
 <!-- The diagram is inert because it has no menus here. Screen readers use the caption and the text version. -->
 <div
-	class="stage"
-	class:untouched={!mayGrow}
-	class:waiting={!still && !run && !fills}
+	class={['stage', { untouched: !mayGrow, waiting: !still && !run && !fills }]}
 	inert
 	style:min-height={mayGrow && run ? `${Math.round(tallest.height * zoom)}px` : undefined}
-	use:stage.observe
+	{@attach stage.observe}
 >
-	{#if still}<div class:covered={run}><Still picture={still} /></div>{/if}
+	{#if still}<div class={{ covered: run }}><Still picture={still} /></div>{/if}
 	{#if run}
 		<div
 			class="live"
 			style:width="{width}px"
 			style:margin-left="{-width / 2}px"
 			style:transform={Math.abs(scale - 1) > 0.005 ? `scale(${scale})` : undefined}
-			use:drawn.observe
+			{@attach drawn.observe}
 		>
 			<svelte:boundary onerror={(error) => player.fail(String(error))}>
 				<RunPicture

@@ -237,9 +237,9 @@
 		</article>
 		{#if guide.canUnfold && !frame?.isWatched}<button class="unfold jump" onclick={unfold}>{t.unfold}</button>{/if}
 		{#if sideTrip && guide.isOver}
-			<button class="unfold jump" data-side-trip onclick={() => void goToStep(lessonNav.step + 1, true)}
-				>{t.sideTrip.offer(sideTrip.title)}</button
-			>
+			<button class="unfold jump" data-side-trip onclick={() => void goToStep(lessonNav.step + 1, true)}>
+				{t.sideTrip.offer(sideTrip.title)}
+			</button>
 		{/if}
 		{#if incident}<incident.Debrief {session} />
 		{:else if ending && lessonNav.nextIndex === undefined && (guide.isOver || frame?.isWatched)}<ending.Ending
@@ -248,7 +248,7 @@
 				{announcer}
 			/>{/if}
 		{#if (hintsShown > 0 || linesShown > 0) && (!incident || session.isUnsolved)}
-			{@const extras = LESSON_EXTRAS.current}
+			{const extras = $derived(LESSON_EXTRAS.current)}
 			{#if extras}
 				<extras.Hints
 					{session}

@@ -8,7 +8,7 @@
 	const ownText = useLessonText();
 </script>
 
-<div class="prose" class:small {...ownText()}>{@html tiePunctuation(html)}</div>
+<div class={['prose', { small }]} {...ownText()}>{@html tiePunctuation(html)}</div>
 
 <style>
 	.prose {

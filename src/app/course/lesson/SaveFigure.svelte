@@ -31,9 +31,9 @@
 <div class="save">
 	<Popover bind:open label={t.picture} side="above" align="end" lazy={SHARING} closesOnChoice>
 		{#snippet trigger(opens)}
-			<button class="icon-button" aria-label={t.picture} title={t.picture} {@attach opens}
-				><Icon name="save" size={14} /></button
-			>
+			<button class="icon-button" aria-label={t.picture} title={t.picture} {@attach opens}>
+				<Icon name="save" size={14} />
+			</button>
 		{/snippet}
 		{#each ['svg', 'png'] as const as format (format)}
 			<button class="row" role="menuitem" onclick={() => save(format)}>{format.toUpperCase()}</button>

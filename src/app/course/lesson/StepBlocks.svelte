@@ -73,8 +73,8 @@
 </script>
 
 {#snippet placedBlock(block: Block, i: number)}
-	{@const BlockView = componentOf(block)}
-	{@const id = `${step.id}/${i}`}
+	{const BlockView = $derived(componentOf(block))}
+	{const id = $derived(`${step.id}/${i}`)}
 	<!-- Render the wrapper even while its component is loading, so that the block isn't later announced as new. -->
 	{#if open.includes(block)}
 		<div

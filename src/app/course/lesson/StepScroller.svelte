@@ -132,7 +132,7 @@
 	}
 </script>
 
-<div class="scroller" class:narrow class:behind={narrow && narrow.front !== 'lesson'}>
+<div class={['scroller', { narrow, behind: narrow && narrow.front !== 'lesson' }]}>
 	<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 	<div class="scroll" bind:this={scroller} onclick={pressed} onscroll={scrolled}>
 		<div {@attach watchSize}>{@render children()}</div>

@@ -179,8 +179,8 @@
 						data-stop
 						onclick={() => dialog.close()}
 					>
-						<strong>{entry.text.title}</strong> <span class="command" lang="en">{message}</span></a
-					>
+						<strong>{entry.text.title}</strong> <span class="command" lang="en">{message}</span>
+					</a>
 				</li>
 			{/each}
 		</ul>
@@ -215,9 +215,9 @@
 					autofocus
 				/>
 			{/if}
-			<button class="icon-button" aria-label={t.close} title={t.close} onclick={() => dialog.close()}
-				><Icon name="cross" /></button
-			>
+			<button class="icon-button" aria-label={t.close} title={t.close} onclick={() => dialog.close()}>
+				<Icon name="cross" />
+			</button>
 		</div>
 		<div class="results">
 			{#if term}
@@ -229,12 +229,12 @@
 					<h3>{t.explained}</h3>
 					<ul>
 						{#each term.steps as place (place)}
-							{@const titles = titlesOf(place)}
+							{const titles = $derived(titlesOf(place))}
 							{#if titles}
 								<li>
-									<a href="#/lesson/{place}" data-stop onclick={() => opened(place)}
-										><strong>{titles.step}</strong> <small>{titles.lesson}</small></a
-									>
+									<a href="#/lesson/{place}" data-stop onclick={() => opened(place)}>
+										<strong>{titles.step}</strong> <small>{titles.lesson}</small>
+									</a>
 								</li>
 							{/if}
 						{/each}
@@ -251,9 +251,9 @@
 					<ul>
 						{#each pages as { route, title, text } (title)}
 							<li>
-								<a href={writeRoute(route)} data-stop onclick={() => dialog.close()}
-									><strong>{title}</strong> <span>{text}</span></a
-								>
+								<a href={writeRoute(route)} data-stop onclick={() => dialog.close()}>
+									<strong>{title}</strong> <span>{text}</span>
+								</a>
 							</li>
 						{/each}
 					</ul>
@@ -278,7 +278,7 @@
 						{#each found.entries as { entry, name } (entry.id)}
 							<li>
 								<a href={writeRoute({ page: 'cheat-sheet', entry: entry.id })} data-stop onclick={() => dialog.close()}>
-									<strong class:command={entry.isCode}><MarkedText parts={name} /></strong>
+									<strong class={{ command: entry.isCode }}><MarkedText parts={name} /></strong>
 									<span>{entry.text}</span>
 								</a>
 							</li>
@@ -296,7 +296,7 @@
 									onclick={() => opened(`${lesson}/${step}`)}
 								>
 									<strong><MarkedText parts={title} /></strong> <small>{lessonTitle}</small>
-									<span class:command={isCommand}><MarkedText parts={sentence} /></span>
+									<span class={{ command: isCommand }}><MarkedText parts={sentence} /></span>
 								</a>
 							</li>
 						{/each}

@@ -46,8 +46,7 @@
 </script>
 
 <div
-	class="film"
-	class:roomy={height >= ROOMY}
+	class={['film', { roomy: height >= ROOMY }]}
 	tabindex="-1"
 	lang={lesson.language}
 	data-watch={failure ? 'failed' : !player ? 'loading' : player.isOver ? 'end' : hold ? 'question' : 'film'}
@@ -70,15 +69,15 @@
 					{#each hold.choices as choice, i (i)}
 						<button class="button" onclick={() => choose(choice)}><span><Coded text={choice} /></span></button>
 					{/each}
-					<button class="button ghost" onclick={() => choose()}
-						>{seconds <= COUNTDOWN_S && player.isPlaying && !player.isPatient ? t.goingOn(seconds) : t.skip}</button
-					>
+					<button class="button ghost" onclick={() => choose()}>
+						{seconds <= COUNTDOWN_S && player.isPlaying && !player.isPatient ? t.goingOn(seconds) : t.skip}
+					</button>
 				</div>
 			{/if}
-			<p class="aside" class:visually-hidden={!player.shot.answers && !player.isOver} role="status">
+			<p class={['aside', { 'visually-hidden': !player.shot.answers && !player.isOver }]} role="status">
 				{#if answer !== undefined}
-					{@const isRight = answers.includes(player.choice ?? '')}
-					{@const all = answers.join(' / ')}
+					{const isRight = $derived(answers.includes(player.choice ?? ''))}
+					{const all = $derived(answers.join(' / '))}
 					{#if isRight}<Icon name="check" />{/if}
 					<Coded text={isRight ? t.right(all) : t.answer(all)} />
 				{/if}

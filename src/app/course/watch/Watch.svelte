@@ -41,14 +41,14 @@
 		ending={challenge !== undefined && !embed?.isReadOnly ? t.challenge(lesson.steps[challenge]!.title) : t.end}
 	>
 		{#if !embed?.isReadOnly}
-			<button class="button" class:primary={player?.isOver} title={t.tryWhat} onclick={() => void watch.tryStep()}
-				>{challenge === undefined ? t.try : t.tryChallenge}</button
-			>
+			<button class={['button', { primary: player?.isOver }]} title={t.tryWhat} onclick={() => void watch.tryStep()}>
+				{challenge === undefined ? t.try : t.tryChallenge}
+			</button>
 		{/if}
 		{#if !embed}
-			<button class="icon-button" aria-label={t.exit} title={t.exitWhat} onclick={() => void watch.exit()}
-				><Icon name="cross" /></button
-			>
+			<button class="icon-button" aria-label={t.exit} title={t.exitWhat} onclick={() => void watch.exit()}>
+				<Icon name="cross" />
+			</button>
 		{/if}
 	</LessonFilm>
 </section>

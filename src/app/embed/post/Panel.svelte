@@ -57,7 +57,7 @@
 	bind:innerHeight={height}
 />
 
-<main class:low={isLow} data-layout={layout}>
+<main class={{ low: isLow }} data-layout={layout}>
 	<h1 class="visually-hidden">{app.title}</h1>
 	<div class="head">
 		<DiagramTabs names={app.panels} />
@@ -68,19 +68,21 @@
 					aria-label={settings.t.pane.terminal}
 					title={settings.t.pane.terminal}
 					aria-pressed={isTerminalWhole}
-					onclick={toggleTerminal}><Icon name="terminal" /></button
+					onclick={toggleTerminal}
 				>
+					<Icon name="terminal" />
+				</button>
 			{/if}
 			{#if options.controls.has('share')}<ShareButton />{/if}
 			{#if options.controls.has('reset')}<ResetButton label={t.restart} question={t.restartTitle} />{/if}
-			<button class="button ghost small hide" title={t.hideWhat} onclick={collapse}
-				>{t.hide}<Icon name={height >= SIDE_HEIGHT ? 'chevron-right' : 'chevron-down'} size={14} /></button
-			>
+			<button class="button ghost small hide" title={t.hideWhat} onclick={collapse}>
+				{t.hide}<Icon name={height >= SIDE_HEIGHT ? 'chevron-right' : 'chevron-down'} size={14} />
+			</button>
 		</div>
 	</div>
 	<div class="notices">{@render notes()}</div>
-	<WithSession {session}
-		>{#snippet children(session)}
+	<WithSession {session}>
+		{#snippet children(session)}
 			{#snippet terminal()}
 				<TerminalPane {session} isEmbedded offered={app.offered} hasFiles={!options.readonly} />
 			{/snippet}
@@ -104,8 +106,8 @@
 				{/if}
 				<div class="terminals">{@render terminal()}</div>
 			{/if}
-		{/snippet}</WithSession
-	>
+		{/snippet}
+	</WithSession>
 </main>
 
 <style>

@@ -14,9 +14,9 @@
 		<p>{t.articlesLead}</p>
 		<ul>
 			{#each chapters as { id, title, source, rows } (id)}
-				{@const lesson = rows.find(({ state }) => state !== 'done') ?? rows[0]!}
-				{@const done = rows.filter(({ state }) => state === 'done').length}
-				{@const minutes = rows.reduce((sum, row) => sum + row.minutes, 0)}
+				{const lesson = $derived(rows.find(({ state }) => state !== 'done') ?? rows[0]!)}
+				{const done = $derived(rows.filter(({ state }) => state === 'done').length)}
+				{const minutes = $derived(rows.reduce((sum, row) => sum + row.minutes, 0))}
 				<li>
 					<a href="#/lesson/{lesson.id}" title={source!.title}>
 						<cite lang={/\p{Script=Han}/u.test(source!.name) ? 'zh' : undefined}>{source!.name}</cite>

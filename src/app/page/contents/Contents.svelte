@@ -62,7 +62,7 @@
 </script>
 
 {#snippet stageHead(stage: StageView)}
-	{@const isHere = stage === here}
+	{const isHere = $derived(stage === here)}
 	<StageMark {stage} {isHere} />
 	<h2 id="chapter-{stage.id}" tabindex="-1">
 		{stage.title}
@@ -98,12 +98,13 @@
 {/snippet}
 
 {#snippet lesson(row: LessonRow, isIndented: boolean)}
-	<li class:here={row.id === next?.id} class:indented={isIndented}>
+	<li class={{ here: row.id === next?.id, indented: isIndented }}>
 		<span class="name">
 			<a class="title" href={hrefOf(row.id)} title={row.summary} lang={row.language}>{row.title}</a>
 			{#if isReadyFor(row)}<small class="ready">{t.ready}</small>
 			{:else if row.difficulty && row.isElective && row.state !== 'done'}
-				{@const { missing, sideTrip } = row.preparation ?? {}}
+				{const missing = $derived(row.preparation?.missing)}
+				{const sideTrip = $derived(row.preparation?.sideTrip)}
 				<small>
 					{#if sideTrip}<a href={hrefOf(sideTrip.lesson, sideTrip.step)}>{t.sideTrip(missing!)}</a>
 					{:else}{missing ? t.after(missing) : t.beyond}{/if}
@@ -113,9 +114,9 @@
 		<ol class="cells" aria-label={settings.t.step.progress}>
 			{#each row.cells as cell, i (cell.id)}
 				<li>
-					<a href={hrefOf(row.id, cell.id)} title={cell.title} aria-label="{i + 1}. {cell.title}, {states[cell.state]}"
-						><Cell state={cell.state} /></a
-					>
+					<a href={hrefOf(row.id, cell.id)} title={cell.title} aria-label="{i + 1}. {cell.title}, {states[cell.state]}">
+						<Cell state={cell.state} />
+					</a>
 				</li>
 			{/each}
 			{#if row.difficulty}
@@ -140,14 +141,14 @@
 		<h1>{t.title}</h1>
 		<p class="lead">{t.lead}</p>
 		{#if next && step !== undefined}
-			{@const { id, title, cells } = next}
+			{const { id, title, cells } = $derived(next)}
 			<div class="card">
 				<p>{settings.t.resume.goOn}</p>
 				<strong>{cells[step]!.title}</strong>
 				<p>{t.where(title, step + 1, cells.length)}</p>
-				<button class="button primary" onclick={() => lessons.resume(id)}
-					>{t.resume}<Icon name="chevron-right" /></button
-				>
+				<button class="button primary" onclick={() => lessons.resume(id)}>
+					{t.resume}<Icon name="chevron-right" />
+				</button>
 			</div>
 		{:else if next}
 			<div class="card">
@@ -162,14 +163,14 @@
 				<a class="way" href="#/sandbox"><Icon name="sandbox" />{t.sandbox}</a>
 			</li>
 			<li>
-				<button class="way" aria-haspopup="dialog" onclick={() => (isGlossaryOpen = true)}
-					><Icon name="question" />{t.glossary}</button
-				>
+				<button class="way" aria-haspopup="dialog" onclick={() => (isGlossaryOpen = true)}>
+					<Icon name="question" />{t.glossary}
+				</button>
 			</li>
 			<li>
-				<button class="way" aria-haspopup="dialog" onclick={() => (workspace.keysOpen = true)}
-					><Icon name="keyboard" />{settings.t.top.keys}</button
-				>
+				<button class="way" aria-haspopup="dialog" onclick={() => (workspace.keysOpen = true)}>
+					<Icon name="keyboard" />{settings.t.top.keys}
+				</button>
 			</li>
 		</ul>
 		<LearnerActions />

@@ -9,8 +9,9 @@
 
 {#if source}
 	<p class="credit">
-		{settings.t.home.source}{#if source.url}<a href={source.url} target="_blank" rel="noreferrer">{source.title}</a
-			>{:else}{source.title}{/if}
+		{settings.t.home.source}{#if source.url}<a href={source.url} target="_blank" rel="noreferrer">
+				{source.title}
+			</a>{:else}{source.title}{/if}
 	</p>
 {/if}
 

@@ -78,7 +78,7 @@
 	</p>
 {/snippet}
 
-<main class:tour-first={isTourFirst}>
+<main class={{ 'tour-first': isTourFirst }}>
 	<header>
 		<h1>{settings.t.contents.title}</h1>
 		<p>{settings.t.contents.lead}</p>
@@ -89,7 +89,7 @@
 	<div class="learn">
 		{#if classwork}<classwork.HandIn />{/if}
 		{#if next && isReturning}
-			{@const { id, title, cells } = next}
+			{const { id, title, cells } = $derived(next)}
 			<section class="card current" aria-labelledby="home-go-on">
 				<div>
 					<p>
@@ -101,24 +101,25 @@
 					</p>
 					<h2 id="home-go-on">{step === undefined ? title : cells[step]!.title}</h2>
 					{#if step !== undefined}
-						{@const entry = app.course.entries.find((one) => one.id === id)}
-						{@const where = settings.t.contents.where(title, step + 1, cells.length)}
+						{const entry = $derived(app.course.entries.find((one) => one.id === id))}
+						{const where = $derived(settings.t.contents.where(title, step + 1, cells.length))}
 						<p>{entry?.difficulty ? practice.incident : entry?.isProject ? practice.project(where) : where}</p>
 					{:else}<p>{next.summary}</p>
 					{/if}
 				</div>
 				{#if step !== undefined}
-					<button class="button primary" onclick={() => lessons.resume(id)}
-						>{settings.t.contents.resume}<Icon name="chevron-right" /></button
-					>
+					<button class="button primary" onclick={() => lessons.resume(id)}>
+						{settings.t.contents.resume}<Icon name="chevron-right" />
+					</button>
 				{:else}
 					<a class="button primary" href="#/lesson/{id}">{settings.t.contents.begin}<Icon name="chevron-right" /></a>
 				{/if}
 				{#if others.length > 0}
 					<p class="more">
 						{practice.alsoOpen}
-						{#each others.slice(0, MAX_OTHERS) as { id, title } (id)}<a class="jump" href="#/lesson/{id}">{title}</a
-							>{/each}
+						{#each others.slice(0, MAX_OTHERS) as { id, title } (id)}<a class="jump" href="#/lesson/{id}">
+								{title}
+							</a>{/each}
 					</p>
 				{/if}
 				{#if following}<p class="more">
@@ -141,7 +142,7 @@
 			</section>
 		{/if}
 		{#if review}
-			{@const { kind, steps, entry, topic, why } = review}
+			{const { kind, steps, entry, topic, why } = $derived(review)}
 			<section class="card" aria-labelledby="home-practice">
 				<div>
 					<p>{practice.title}</p>
@@ -156,8 +157,9 @@
 				<a
 					class="button"
 					href={writeRoute({ page: 'lesson', lesson: entry.id, step: kind === 'incident' ? '' : PRACTICE_STEP })}
-					>{practice.start}<Icon name="chevron-right" /></a
 				>
+					{practice.start}<Icon name="chevron-right" />
+				</a>
 			</section>
 		{/if}
 		{@render essays()}
@@ -174,20 +176,21 @@
 			</div>
 			<p class="foot">
 				{#if sandbox}
-					<button class="button" onclick={() => app.go({ page: 'sandbox', world: sandbox.id })}
-						>{t.sandboxResume}<Icon name="chevron-right" /></button
-					>
+					<button class="button" onclick={() => app.go({ page: 'sandbox', world: sandbox.id })}>
+						{t.sandboxResume}<Icon name="chevron-right" />
+					</button>
 				{/if}
-				<a class="button" class:ghost={sandbox} href="#/sandbox"
-					>{t.sandboxOpen}{#if !sandbox}<Icon name="chevron-right" />{/if}</a
-				>
+				<a class={['button', { ghost: sandbox }]} href="#/sandbox">
+					{t.sandboxOpen}{#if !sandbox}<Icon name="chevron-right" />{/if}
+				</a>
 			</p>
 		</section>
 		{#if app.course.learner}
-			{@const texts = settings.t.learner}
-			<a class="button ghost" href="#/class/learners"
-				><Icon name="again" />{texts.as(app.course.learner.name, '')} {texts.switch}</a
-			>
+			{const texts = $derived(settings.t.learner)}
+			<a class="button ghost" href="#/class/learners">
+				<Icon name="again" />{texts.as(app.course.learner.name, '')}
+				{texts.switch}
+			</a>
 		{/if}
 		<p class="only">{settings.t.contents[liveClass ? 'live' : 'only']}</p>
 	</div>

@@ -10,7 +10,7 @@
 	let isDone = $derived(stage.isFinished);
 </script>
 
-<svg viewBox="-16 -16 32 32" aria-hidden="true" class:here={isHere} class:done={isDone}>
+<svg viewBox="-16 -16 32 32" aria-hidden="true" class={{ here: isHere, done: isDone }}>
 	<polygon points={hexagon(14.5)} stroke-dasharray={stage.optional && !isDone ? '4 3.25' : undefined} />
 	{#if isDone}<path d="M-5.5 .5-1.5 4.5 6-4" />{:else if !stage.optional}<text y="5">{stage.number}</text>{/if}
 </svg>

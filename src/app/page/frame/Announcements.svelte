@@ -64,9 +64,9 @@
 
 {#if session}
 	<!-- This button is for screen readers on touch screens. Keyboards have the shortcut. -->
-	<button class="visually-hidden" tabindex="-1" aria-keyshortcuts="Alt+R" onclick={() => (isOutputOpen = true)}
-		>{t.live.output}</button
-	>
+	<button class="visually-hidden" tabindex="-1" aria-keyshortcuts="Alt+R" onclick={() => (isOutputOpen = true)}>
+		{t.live.output}
+	</button>
 	{#if isOutputOpen && OUTPUT_DIALOG.current}
 		<OUTPUT_DIALOG.current.default {session} onclose={() => (isOutputOpen = false)} />
 	{/if}

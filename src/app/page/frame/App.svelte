@@ -99,22 +99,22 @@
 
 <SkipLinks {hasLesson} />
 
-<div class="page" class:quiet={workspace.isQuiet} class:unprinted={hasLesson && views !== undefined}>
+<div class={['page', { quiet: workspace.isQuiet, unprinted: hasLesson && views !== undefined }]}>
 	<TopBar />
 	{#if app.visit.isAsking && app.course.learner}<WhoIsThere learner={app.course.learner} />{/if}
 	<Stopped {app} />
 	<NoticeBar {hasLesson} />
 	{#if router.route.page === 'home' || router.route.page === 'contents'}
-		{@const pages = COURSE_TITLES.current && COURSE_PAGES.current}
+		{const pages = $derived(COURSE_TITLES.current && COURSE_PAGES.current)}
 		{#if pages && router.route.page === 'home'}<pages.Home />{:else if pages}<pages.Contents />{/if}
 	{:else if router.route.page === 'class'}
-		{@const pages = COURSE_TITLES.current && CLASS_PAGES.current}
+		{const pages = $derived(COURSE_TITLES.current && CLASS_PAGES.current)}
 		{#if pages}<pages.default link={router.route.link} />{/if}
 	{:else if router.route.page === 'drill'}
-		{@const drill = DRILL_PAGE.current}
+		{const drill = $derived(DRILL_PAGE.current)}
 		{#if drill}<drill.default />{/if}
 	{:else if router.route.page === 'cheat-sheet'}
-		{@const sheet = CHEAT_SHEET.current}
+		{const sheet = $derived(CHEAT_SHEET.current)}
 		{#if sheet}<sheet.default route={router.route} />{/if}
 	{:else if hasLesson && lessonNav.watch && WATCH.loaded}
 		<main>
@@ -129,7 +129,7 @@
 				<WithSession {session}>
 					{#snippet children(session)}
 						{#snippet lesson()}
-							{@const Text = session.errorEntry ? ERROR_EXAMPLE.current?.default : Lesson}
+							{const Text = $derived(session.errorEntry ? ERROR_EXAMPLE.current?.default : Lesson)}
 							{#if Text && lessonText.isDue}<Text {session} />{/if}
 						{/snippet}
 						<!--
@@ -149,14 +149,14 @@
 <WithSession {session}>
 	{#snippet children(session)}
 		{#if printing && lessonNav.lesson && hasLesson && views}
-			{@const paper = PRINT.current}
+			{const paper = $derived(PRINT.current)}
 			{#if paper}<paper.PrintLesson lesson={lessonNav.lesson} {session} />{/if}
 		{/if}
 	{/snippet}
 </WithSession>
 {#if workspace.keysOpen}
-	{@const keys = KEYS_PANEL.current}
-	{@const texts = KEYS_TEXTS[settings.language].current}
+	{const keys = $derived(KEYS_PANEL.current)}
+	{const texts = $derived(KEYS_TEXTS[settings.language].current)}
 	{#if keys && texts}<keys.default t={texts.keys} />{/if}
 {/if}
 {#if workspace.search}<workspace.search.Dialog typed={workspace.search.typed} />{/if}

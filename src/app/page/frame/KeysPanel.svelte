@@ -17,9 +17,9 @@
 	<!-- The close button is at the top, because the browser focuses the dialog's first button and scrolls to it. -->
 	<header>
 		<h2 id="keys-title">{t.title}</h2>
-		<button class="icon-button" aria-label={t.close} title={t.close} onclick={() => dialog.close()}
-			><Icon name="cross" size={14} /></button
-		>
+		<button class="icon-button" aria-label={t.close} title={t.close} onclick={() => dialog.close()}>
+			<Icon name="cross" size={14} />
+		</button>
 	</header>
 	{#if hasOptionKey()}<p>{t.mac}</p>{/if}
 	<div class="groups">

@@ -37,7 +37,7 @@
 {#each groups as group (group.id)}
 	<p class="stage">{group.title}</p>
 	{#each group.rows as { id, title, state, cells, minutes } (id)}
-		{@const isDone = state === 'done'}
+		{const isDone = $derived(state === 'done')}
 		<button
 			class="row lesson"
 			{role}
@@ -48,9 +48,9 @@
 			<Icon name={isDone ? 'check' : id === open ? 'chevron-right' : 'lesson'} />
 			<span>
 				<strong>{title}</strong>
-				<small
-					>{isDone ? `${settings.t.contents.cells.done} · ` : ''}{t.steps(cells.length)}, {t.minutes(minutes)}</small
-				>
+				<small>
+					{isDone ? `${settings.t.contents.cells.done} · ` : ''}{t.steps(cells.length)}, {t.minutes(minutes)}
+				</small>
 			</span>
 		</button>
 	{/each}

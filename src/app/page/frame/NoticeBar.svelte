@@ -16,11 +16,11 @@
 {#if live}<live.LiveNotes />{/if}
 {#if classwork && visit.isConfirmed}<classwork.Reminder />{/if}
 {#if notices.note}
-	<div class="note" class:bad={notices.note.tone === 'bad'} role={notices.note.action ? 'status' : 'alert'}>
+	<div class={['note', { bad: notices.note.tone === 'bad' }]} role={notices.note.action ? 'status' : 'alert'}>
 		<Icon name={notices.note.tone === 'bad' ? 'cross' : 'question'} size={18} />
 		<p><strong>{notices.note.title}</strong> {notices.note.text}</p>
 		{#if notices.note.action}
-			{@const { text, run } = notices.note.action}
+			{const { text, run } = $derived(notices.note.action)}
 			<button class="button small" onclick={run}>{text}</button>
 		{/if}
 		<button class="button small" onclick={() => (notices.note = undefined)}>{t.recording.dismiss}</button>
@@ -31,9 +31,9 @@
 		<Icon name="flag" size={18} />
 		<p>{t.resume.left(lessonNav.lesson.steps[lessons.resumeAt]!.title)}</p>
 		<button class="button small" onclick={() => void lessons.acceptResume()}>{t.resume.goOn}</button>
-		<button class="icon-button" aria-label={t.recording.dismiss} onclick={() => (lessons.resumeAt = undefined)}
-			><Icon name="cross" size={14} /></button
-		>
+		<button class="icon-button" aria-label={t.recording.dismiss} onclick={() => (lessons.resumeAt = undefined)}>
+			<Icon name="cross" size={14} />
+		</button>
 	</div>
 {/if}
 

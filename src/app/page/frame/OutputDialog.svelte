@@ -40,9 +40,9 @@
 <dialog bind:this={dialog} aria-labelledby="output-title" {onclose}>
 	<header>
 		<h2 id="output-title" tabindex="-1" bind:this={heading}>{settings.t.live.output}</h2>
-		<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => dialog.close()}
-			><Icon name="cross" size={14} /></button
-		>
+		<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => dialog.close()}>
+			<Icon name="cross" size={14} />
+		</button>
 	</header>
 	{#each results as result (result)}
 		<h3><code>{result.title}</code></h3>

@@ -52,23 +52,24 @@
 	{/if}
 	<button class="row" onclick={() => app.go({ page: 'contents' })}><Icon name="list" />{t.contents}</button>
 	<button class="row" onclick={() => app.go({ page: 'cheat-sheet' })}><Icon name="sheet" />{t.cheatSheet}</button>
-	<a class="row" href={errorsPage(settings.language)} target="_blank" rel="noopener"
-		><Icon name="question" />{t.errors}</a
-	>
+	<a class="row" href={errorsPage(settings.language)} target="_blank" rel="noopener">
+		<Icon name="question" />{t.errors}
+	</a>
 	{#if page === 'sandbox'}
-		<button class="row" onclick={() => app.go({ page: 'start' })}><Icon name="again" />{settings.t.sandbox.anew}</button
-		>
+		<button class="row" onclick={() => app.go({ page: 'start' })}>
+			<Icon name="again" />{settings.t.sandbox.anew}
+		</button>
 	{:else}
-		<button class="row" onclick={() => app.go({ page: sandboxes.session ? 'sandbox' : 'start' })}
-			><Icon name="sandbox" />{t.sandbox}</button
-		>
+		<button class="row" onclick={() => app.go({ page: sandboxes.session ? 'sandbox' : 'start' })}>
+			<Icon name="sandbox" />{t.sandbox}
+		</button>
 	{/if}
 	<button class="row" onclick={() => app.go({ page: 'drill' })}><Icon name="bolt" />{t.drill}</button>
 	{#if page !== 'lesson' && lessonNav.lesson}
-		{@const lesson = lessonNav.lesson.id}
-		<button class="row" onclick={() => app.go({ page: 'lesson', lesson, step: '' })}
-			><Icon name="lesson" />{t.backToLesson}</button
-		>
+		{const lesson = $derived(lessonNav.lesson.id)}
+		<button class="row" onclick={() => app.go({ page: 'lesson', lesson, step: '' })}>
+			<Icon name="lesson" />{t.backToLesson}
+		</button>
 	{/if}
 	<hr />
 	<button class="row" title={t.openWhat} onclick={onopen}><Icon name="open" />{t.open}</button>
@@ -77,9 +78,9 @@
 		<button class="row" onclick={() => void saveRecording(app)}><Icon name="save" />{t.save}</button>
 	{/if}
 	{#if page === 'sandbox'}
-		<button class="row" onclick={() => void saveAsLesson(app.session, settings.language)}
-			><Icon name="lesson" />{t.asLesson}</button
-		>
+		<button class="row" onclick={() => void saveAsLesson(app.session, settings.language)}>
+			<Icon name="lesson" />{t.asLesson}
+		</button>
 	{/if}
 	{#if app.session}<p class="values">{t.hasOwnValues}</p>{/if}
 	<hr />

@@ -33,7 +33,7 @@
 	<Stopped {app} />
 	<!-- All other class pages can have names on them. -->
 	{#if liveClass && route.page === 'class' && route.link?.startsWith(HELP_PREFIX)}
-		{@const pages = CLASS_PAGES.current}
+		{const pages = $derived(CLASS_PAGES.current)}
 		{#if pages}<pages.default link={route.link} />{/if}
 	{/if}
 	<WithSession session={app.session}>

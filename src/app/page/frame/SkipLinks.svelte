@@ -13,9 +13,9 @@
 <div class="skip">
 	{#if hasLesson}<button class="button" onclick={() => focusPane(app, 'lesson')}>{t.skip.lesson}</button>{/if}
 	{#if session}
-		<button class="button" onclick={() => session && app.openTerminal(session.terminals.shown)}
-			>{t.skip.terminal}</button
-		>
+		<button class="button" onclick={() => session && app.openTerminal(session.terminals.shown)}>
+			{t.skip.terminal}
+		</button>
 		<button class="button" onclick={() => focusPane(app, 'diagram')}>{t.skip.diagram}</button>
 	{/if}
 </div>

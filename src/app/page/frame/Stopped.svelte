@@ -26,8 +26,8 @@
 </script>
 
 {#if stopped && stopped.cause !== 'neighbour'}
-	{@const { cause, suspect } = stopped}
-	<div class="stopped" class:over={isOver} role="alert">
+	{const { cause, suspect } = $derived(stopped)}
+	<div class={['stopped', { over: isOver }]} role="alert">
 		<div class="words">
 			{#if cause === 'worker'}
 				<strong>{t.stopped.loading}</strong>
@@ -47,9 +47,9 @@
 			{#if suspect}
 				<p>
 					{t.stopped.last(formatClock(suspect.t), suspect.machine)}
-					{#if suspect.text}<code
-							>{suspect.text.slice(0, MAX_COMMAND_LENGTH)}{suspect.text.length > MAX_COMMAND_LENGTH ? '…' : ''}</code
-						>{/if}
+					{#if suspect.text}<code>
+							{suspect.text.slice(0, MAX_COMMAND_LENGTH)}{suspect.text.length > MAX_COMMAND_LENGTH ? '…' : ''}
+						</code>{/if}
 				</p>
 				<p>{t.stopped.text}</p>
 			{/if}

@@ -41,7 +41,7 @@
 {/snippet}
 
 {#if unsaved}
-	{@const { why, worlds, hasProgress, hasStack } = unsaved}
+	{const { why, worlds, hasProgress, hasStack } = $derived(unsaved)}
 	<div class="note bad storage">
 		<Icon name="save" size={18} />
 		<p role="alert">
@@ -52,9 +52,9 @@
 		</p>
 		<div class="buttons">
 			{#each worlds as world (world.id)}
-				<button class="button small" onclick={() => void saveRecordingOf(app, world.id)}
-					>{hasSeveral ? t.storage.recordingOf(nameOf(world)) : t.top.save}</button
-				>
+				<button class="button small" onclick={() => void saveRecordingOf(app, world.id)}>
+					{hasSeveral ? t.storage.recordingOf(nameOf(world)) : t.top.save}
+				</button>
 			{/each}
 			{#if hasProgress}{@render progress()}{/if}
 			{#if hasStack}<button class="button small" onclick={saveDrillStack}>{t.storage.saveStack}</button>{/if}

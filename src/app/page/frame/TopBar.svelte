@@ -48,9 +48,9 @@
 </script>
 
 <header>
-	<a class="mark" href="#/" aria-label="Swarmlab, {settings.t.home.title}"
-		><Logo size={24} />{#if !phone}<span>swarmlab</span>{/if}</a
-	>
+	<a class="mark" href="#/" aria-label="Swarmlab, {settings.t.home.title}">
+		<Logo size={24} />{#if !phone}<span>swarmlab</span>{/if}
+	</a>
 	{#if phone}
 		<strong class="phone-title" lang={titleLanguage}>{title}</strong>
 	{:else if router.route.page !== 'home'}
@@ -61,61 +61,64 @@
 					{#if router.route.page === 'lesson' && chapter && !learner && settings.layout !== 'sheet'}
 						<span class="chapter">{inLanguage(chapter, settings.lessonLanguage)}</span><span
 							class="slash"
-							aria-hidden="true">/</span
+							aria-hidden="true"
 						>
+							/
+						</span>
 					{/if}
 					<strong lang={titleLanguage}>{title}</strong>
 					<Icon name="chevron-down" size={14} />
 				</button>
 			{/snippet}
-			<button class="row" role="menuitem" onclick={() => app.go({ page: 'contents' })}
-				><Icon name="list" />{t.contents}</button
-			>
-			<button class="row" role="menuitem" onclick={() => app.go({ page: sandboxes.session ? 'sandbox' : 'start' })}
-				><Icon name="sandbox" />{t.sandbox}</button
-			>
+			<button class="row" role="menuitem" onclick={() => app.go({ page: 'contents' })}>
+				<Icon name="list" />{t.contents}
+			</button>
+			<button class="row" role="menuitem" onclick={() => app.go({ page: sandboxes.session ? 'sandbox' : 'start' })}>
+				<Icon name="sandbox" />{t.sandbox}
+			</button>
 			<hr />
 			{#if MENUS.loaded}<MENUS.loaded.LessonRows role="menuitem" />{/if}
 		</Popover>
 	{/if}
 	<div class="tools">
 		{#if workspace.askForHelp && !phone && settings.layout !== 'sheet'}
-			{@const { text, detail, run } = workspace.askForHelp}
+			{const { text, detail, run } = $derived(workspace.askForHelp)}
 			<button class="button ghost" title={detail} onclick={run}><Icon name="flag" />{text}</button>
 		{/if}
 		{#if learner}
-			{@const label = settings.t.learner.current(learner.name)}
-			<a id="learner" class="button ghost" class:phone href="#/class/learners" title={label} aria-label={label}
-				><Icon name="person" /><bdi>{learner.name}</bdi></a
-			>
+			{const label = $derived(settings.t.learner.current(learner.name))}
+			<a id="learner" class={['button ghost', { phone }]} href="#/class/learners" title={label} aria-label={label}>
+				<Icon name="person" /><bdi>{learner.name}</bdi>
+			</a>
 		{/if}
 		{#if !workspace.isQuiet}<button
 				class={phone ? 'icon-button' : 'button ghost'}
 				aria-label={settings.t.search.title}
 				title={`${settings.t.search.title} (Alt+/)`}
 				onclick={() => void openSearch(app)}
-				>{#if phone}<Icon name="search" size={20} />{:else}{t.search}{/if}</button
-			>{/if}
+			>
+				{#if phone}<Icon name="search" size={20} />{:else}{t.search}{/if}
+			</button>{/if}
 		<WithSession session={app.session}>{#snippet children(session)}<Share {session} />{/snippet}</WithSession>
 		{#if hasLanguages}
 			<!-- Keyed by index, so that the button keeps the focus when the language changes. -->
 			{#each others as language, i (i)}
-				<button class="button ghost" lang={language} title={t.language} onclick={() => void app.setLanguage(language)}
-					>{nameOf(language)}</button
-				>
+				<button class="button ghost" lang={language} title={t.language} onclick={() => void app.setLanguage(language)}>
+					{nameOf(language)}
+				</button>
 			{/each}
 		{/if}
 		{#if !isStranger || isTeaching}
 			<Popover bind:open={menuOpen} label={t.more} align="end" role="dialog" lazy={MENUS} closesOnChoice>
 				{#snippet trigger(opens)}
 					{#if phone}
-						<button class="icon-button" aria-label={t.more} data-menu {@attach opens}
-							><Icon name="menu" size={20} /></button
-						>
+						<button class="icon-button" aria-label={t.more} data-menu {@attach opens}>
+							<Icon name="menu" size={20} />
+						</button>
 					{:else}
-						<button class="button ghost menu" data-menu {@attach opens}
-							>{t.more}<Icon name="chevron-down" size={14} /></button
-						>
+						<button class="button ghost menu" data-menu {@attach opens}>
+							{t.more}<Icon name="chevron-down" size={14} />
+						</button>
 					{/if}
 				{/snippet}
 				{#if MENUS.loaded}<MENUS.loaded.PageMenu hasLanguage={!hasLanguages} onopen={() => file.click()} />{/if}

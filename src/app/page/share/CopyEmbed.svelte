@@ -53,9 +53,9 @@
 	}
 </script>
 
-<button class="row" aria-describedby={hasSession ? valuesId : undefined} onclick={() => void copy()}
-	><Icon name="copy" />{t.copy}</button
->
+<button class="row" aria-describedby={hasSession ? valuesId : undefined} onclick={() => void copy()}>
+	<Icon name="copy" />{t.copy}
+</button>
 {#if hasSession}<p id={valuesId}>{t.hasValues}</p>{/if}
 {#if stepCode}<button class="row" onclick={() => void copy(stepCode)}><Icon name="copy" />{t.step}</button>{/if}
 <p role="status">
@@ -66,9 +66,9 @@
 	<input readonly value={code} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
 {/if}
 {#if lack}<p>{SHARE_TEXTS[settings.language].embedLacks[lack]}</p>{/if}
-<a class="row" href={examplePostPage(settings.language)} target="_blank" rel="noopener"
-	><Icon name="play" />{t.example}</a
->
+<a class="row" href={examplePostPage(settings.language)} target="_blank" rel="noopener">
+	<Icon name="play" />{t.example}
+</a>
 
 <style>
 	p {

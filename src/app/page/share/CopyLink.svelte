@@ -76,8 +76,10 @@
 		onclick={() => {
 			close();
 			void saveRecording(app);
-		}}><Icon name="save" />{t.file}</button
+		}}
 	>
+		<Icon name="save" />{t.file}
+	</button>
 {/snippet}
 
 {#if refusal}
@@ -104,9 +106,9 @@
 		{#if isCopied}<Icon name="check" size={14} />{t.copied(
 				size,
 				formatClock(at)
-			)}{:else if isCopied === false}{t.notCopied}{/if}{#if isCopied !== undefined && isLocalAddress(link)}<strong
-				>{t.unreachable(new URL(link).host)}</strong
-			>{/if}
+			)}{:else if isCopied === false}{t.notCopied}{/if}{#if isCopied !== undefined && isLocalAddress(link)}<strong>
+				{t.unreachable(new URL(link).host)}
+			</strong>{/if}
 	</p>
 	{#if isCopied === false}
 		<input readonly value={link} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />

@@ -85,8 +85,10 @@
 				aria-disabled={isWorking}
 				aria-describedby={helpId}
 				aria-haspopup={real === 'folder' ? 'dialog' : undefined}
-				onclick={() => void (real === 'sh' ? save(() => written('sh')) : openFolder())}>{t[real]}</button
+				onclick={() => void (real === 'sh' ? save(() => written('sh')) : openFolder())}
 			>
+				{t[real]}
+			</button>
 			<p class="help" id={helpId}>{t.help[real]}</p>
 		{/if}
 		{#each ['md', 'cast'] as const as form (form)}
@@ -94,8 +96,10 @@
 				class="row"
 				aria-disabled={isWorking}
 				aria-describedby="{helpId}-values"
-				onclick={() => void save(() => written(form))}>{t[form]}</button
+				onclick={() => void save(() => written(form))}
 			>
+				{t[form]}
+			</button>
 		{/each}
 		<p class="help" id="{helpId}-values">{t.help.transcripts}</p>
 		<button class="row" aria-haspopup="dialog" onclick={() => void openPicture()}>{t.diagram}</button>

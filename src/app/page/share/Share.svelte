@@ -15,9 +15,9 @@
 <Popover bind:open label={settings.t.top.share} align="end" role="dialog" lazy={SHARE_MENU}>
 	{#snippet trigger(opens)}
 		{#if settings.touch}
-			<button class="icon-button" aria-label={settings.t.top.share} {@attach opens}
-				><Icon name="share" size={20} /></button
-			>
+			<button class="icon-button" aria-label={settings.t.top.share} {@attach opens}>
+				<Icon name="share" size={20} />
+			</button>
 		{:else}
 			<button class="button ghost" {@attach opens}>{settings.t.top.share}</button>
 		{/if}

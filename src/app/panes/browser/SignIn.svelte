@@ -29,9 +29,9 @@
 
 <form aria-label={t.title(host)} onsubmit={submit}>
 	<p>{t.title(host)}</p>
-	<label
-		>{t.user}<input bind:value={user} autocomplete="off" autocapitalize="off" spellcheck="false" use:takeFocus /></label
-	>
+	<label>
+		{t.user}<input bind:value={user} autocomplete="off" autocapitalize="off" spellcheck="false" {@attach takeFocus} />
+	</label>
 	<label>{t.password}<input bind:value={password} type="password" autocomplete="off" /></label>
 	<button class="button small">{t.submit}</button>
 	<button class="button ghost small" type="button" onclick={oncancel}>{t.cancel}</button>

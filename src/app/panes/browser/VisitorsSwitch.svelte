@@ -44,9 +44,9 @@
 </script>
 
 <span class="visitors">
-	{#if counts?.total && LAZY_CLUSTER_TEXTS[settings.language].current}<span
-			>{CLUSTER_TEXTS[settings.language].visitors.count(counts)}</span
-		>{/if}
+	{#if counts?.total && LAZY_CLUSTER_TEXTS[settings.language].current}<span>
+			{CLUSTER_TEXTS[settings.language].visitors.count(counts)}
+		</span>{/if}
 	<button class="button small" onclick={toggle}>{activeVisitors.length > 0 ? t.stop : t.send}</button>
 </span>
 

@@ -156,9 +156,9 @@
 
 <div class="web">
 	<form class="bar" onsubmit={submit}>
-		<button class="icon-button" aria-label={result ? t.reload : t.go} title={result ? t.reload : t.go}
-			><Icon name="again" /></button
-		>
+		<button class="icon-button" aria-label={result ? t.reload : t.go} title={result ? t.reload : t.go}>
+			<Icon name="again" />
+		</button>
 		<input
 			bind:this={field}
 			{list}
@@ -208,7 +208,7 @@
 	</div>
 	<!-- The line stays while a page is loading, so that its buttons keep the focus. -->
 	{#if result}
-		<p class="foot" class:loading={web.loading}>
+		<p class={['foot', { loading: web.loading }]}>
 			{#if result.status > 0}<code>{result.status}</code>{/if}
 			<span>{t.took(result.ms)}</span>
 			{#if result.distrust}<span>{t.distrust[result.distrust]}</span>{/if}

@@ -36,13 +36,13 @@
 	});
 </script>
 
-<div class="keys" class:tall={showsSigns || line !== ''} class:signs={showsSigns}>
+<div class={['keys', { tall: showsSigns || line !== '', signs: showsSigns }]}>
 	<div class="chips" role="group" aria-label={t.chips} data-line={line} bind:this={list}>
 		<!-- The buttons are reused, so that one of them keeps the focus when the words change. -->
 		{#each chips as { label, name, isOffer, press }, i (i)}
-			<button class="word" class:offer={isOffer} aria-label={name} onmousedown={declineFocus} onclick={press}
-				><span>{label}</span></button
-			>
+			<button class={['word', { offer: isOffer }]} aria-label={name} onmousedown={declineFocus} onclick={press}>
+				<span>{label}</span>
+			</button>
 		{/each}
 	</div>
 	<div class="side">
@@ -50,11 +50,13 @@
 			aria-label="1:= {t.signs}"
 			aria-pressed={showsSigns}
 			onmousedown={declineFocus}
-			onclick={() => (showsSigns = !showsSigns)}>1:=</button
+			onclick={() => (showsSigns = !showsSigns)}
 		>
-		<button class="delete" aria-label={t.deleteWord} onmousedown={declineFocus} onclick={ondelete}
-			><Icon name="backspace" size={20} /></button
-		>
+			1:=
+		</button>
+		<button class="delete" aria-label={t.deleteWord} onmousedown={declineFocus} onclick={ondelete}>
+			<Icon name="backspace" size={20} />
+		</button>
 	</div>
 </div>
 

@@ -34,10 +34,11 @@
 			aria-label={t.allMachines(machines.length)}
 			title={t.allMachines(machines.length)}
 			{@attach opens}
-			>{#if others > 0}{t.allMachines(machines.length)}<Icon name="chevron-down" size={14} />{:else}<Icon
-					name="list"
-				/>{/if}</button
 		>
+			{#if others > 0}{t.allMachines(machines.length)}<Icon name="chevron-down" size={14} />{:else}<Icon
+					name="list"
+				/>{/if}
+		</button>
 	{/snippet}
 	<div class="machines">
 		{#each machines as { name, mark, label } (name)}

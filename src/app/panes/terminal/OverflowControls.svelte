@@ -63,23 +63,22 @@
 </div>
 <div class="beyond" style:--used="{sight.used * sight.rowHeight}px">
 	{#if sight.below > 0}
-		<button data-way="down" onmousedown={declineFocus} onclick={() => onscroll('down')}
-			><span class="cue">{t.below(sight.below)}<Icon name="chevron-down" size={13} /></span></button
-		>
+		<button data-way="down" onmousedown={declineFocus} onclick={() => onscroll('down')}>
+			<span class="cue">{t.below(sight.below)}<Icon name="chevron-down" size={13} /></span>
+		</button>
 	{:else if above > 0}
-		<button data-way="up" onmousedown={declineFocus} onclick={() => onscroll('up')}
-			><span class="cue">{t.above(above)}<span class="turned"><Icon name="chevron-down" size={13} /></span></span
-			></button
-		>
+		<button data-way="up" onmousedown={declineFocus} onclick={() => onscroll('up')}>
+			<span class="cue">{t.above(above)}<span class="turned"><Icon name="chevron-down" size={13} /></span></span>
+		</button>
 	{/if}
 	{#if sight.isScrolled}
-		<button data-way="left" title={`${t.left} (Shift+←)`} onmousedown={declineFocus} onclick={() => onscroll('left')}
-			><span class="visually-hidden">{t.left}</span><span class="cue"
-				><Icon name="chevron-left" size={13} />{#if hasKeys && sight.clipped.length === 0}<kbd aria-hidden="true"
-						>Shift+←</kbd
-					>{/if}</span
-			></button
-		>
+		<button data-way="left" title={`${t.left} (Shift+←)`} onmousedown={declineFocus} onclick={() => onscroll('left')}>
+			<span class="visually-hidden">{t.left}</span><span class="cue">
+				<Icon name="chevron-left" size={13} />{#if hasKeys && sight.clipped.length === 0}<kbd aria-hidden="true">
+						Shift+←
+					</kbd>{/if}
+			</span>
+		</button>
 	{/if}
 	{#if sight.clipped.length > 0}
 		<button
@@ -87,13 +86,14 @@
 			title={`${t.right(sight.hidden)} (Shift+→)`}
 			onmousedown={declineFocus}
 			onclick={() => onscroll('right')}
-			><span class="visually-hidden">{t.right(sight.hidden)}</span><span class="cue" aria-hidden="true"
-				>{#if names}<code>{names}</code>{:else}{t.more}{/if}{#if hasKeys}<kbd>Shift+→</kbd>{/if}<Icon
+		>
+			<span class="visually-hidden">{t.right(sight.hidden)}</span><span class="cue" aria-hidden="true">
+				{#if names}<code>{names}</code>{:else}{t.more}{/if}{#if hasKeys}<kbd>Shift+→</kbd>{/if}<Icon
 					name="chevron-right"
 					size={13}
-				/></span
-			></button
-		>
+				/>
+			</span>
+		</button>
 	{/if}
 </div>
 

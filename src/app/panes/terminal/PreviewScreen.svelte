@@ -53,7 +53,7 @@
 	data-preview={isOver ? undefined : machine}
 	bind:this={screen}
 >
-	<p class:silent={!isAtPrompt}>
+	<p class={{ silent: !isAtPrompt }}>
 		{#each pieces as piece, i (i)}{#if i % 2}<b>{piece}</b>{:else}{piece}{/if}{/each}<span></span><i>{' '}</i><span
 		></span>
 	</p>

@@ -95,8 +95,7 @@
 </script>
 
 <div
-	class="place"
-	class:lifted={lift > 0}
+	class={['place', { lifted: lift > 0 }]}
 	style:--lift="{lift}px"
 	style:visibility={session.phase === 'starting' ? 'hidden' : undefined}
 	bind:contentRect={box}
@@ -110,8 +109,9 @@
 	></div>
 	{#if hasReminder}
 		<p class="leave" aria-hidden="true" bind:contentRect={reminderBox}>
-			{#each settings.t.terminal.leave.split(/(Esc|Tab)/) as part, i (i)}{#if i % 2}<kbd>{part}</kbd
-					>{:else}{part}{/if}{/each}
+			{#each settings.t.terminal.leave.split(/(Esc|Tab)/) as part, i (i)}{#if i % 2}<kbd>
+						{part}
+					</kbd>{:else}{part}{/if}{/each}
 		</p>
 	{/if}
 	<div class="offers" style:--used="{sight ? sight.used * sight.rowHeight : 0}px" bind:contentRect={offersBox}>

@@ -23,8 +23,7 @@
 </script>
 
 <div
-	class="column"
-	class:active={machine === session.terminals.shown}
+	class={['column', { active: machine === session.terminals.shown }]}
 	role="group"
 	aria-label={t.terminal.label(machine)}
 	data-terminal={machine}
@@ -37,8 +36,10 @@
 				class="icon-button"
 				aria-label={t.pane.closeColumn(machine)}
 				title={t.pane.closeColumn(machine)}
-				onclick={() => session.terminals.closeColumn(machine)}><Icon name="cross" size={13} /></button
+				onclick={() => session.terminals.closeColumn(machine)}
 			>
+				<Icon name="cross" size={13} />
+			</button>
 		</p>
 	{/if}
 	<Terminal {session} {machine}><TerminalNotes {session} {machine} />{@render children()}</Terminal>

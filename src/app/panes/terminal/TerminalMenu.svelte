@@ -40,28 +40,33 @@
 </script>
 
 {#if isEnlarged && !settings.touch}
-	<button class="icon-button" aria-label={t.pane.shrink} title={`${t.pane.shrink} (Alt+Z)`} onclick={toggleSize}
-		><Icon name="shrink" /></button
-	>
+	<button class="icon-button" aria-label={t.pane.shrink} title={`${t.pane.shrink} (Alt+Z)`} onclick={toggleSize}>
+		<Icon name="shrink" />
+	</button>
 {/if}
 <Popover bind:open label={t.terminal.menu} align="end">
 	{#snippet trigger(opens)}
-		<button class="icon-button" aria-label={t.terminal.menu} title={t.terminal.menu} bind:this={button} {@attach opens}
-			><Icon name="more" /></button
-		>
+		<button class="icon-button" aria-label={t.terminal.menu} title={t.terminal.menu} bind:this={button} {@attach opens}>
+			<Icon name="more" />
+		</button>
 	{/snippet}
 	{#each waiting as tab (tab)}
-		<button class="row" role="menuitem" data-waiting={tab} onclick={choose(() => onopen(tab))}
-			><Icon name={tab === 'files' ? 'edit' : 'web'} />{tab === 'files' ? t.editor.tab : t.panes[tab]}</button
-		>
+		<button class="row" role="menuitem" data-waiting={tab} onclick={choose(() => onopen(tab))}>
+			<Icon name={tab === 'files' ? 'edit' : 'web'} />{tab === 'files' ? t.editor.tab : t.panes[tab]}
+		</button>
 	{/each}
-	<button class="row" role="menuitem" disabled={!isLive} onclick={choose(() => terminals.screens.copy(terminals.shown))}
-		><Icon name="copy" />{t.terminal.copy}{#if !settings.touch}<kbd aria-hidden="true">Ctrl+Shift+C</kbd>{/if}</button
+	<button
+		class="row"
+		role="menuitem"
+		disabled={!isLive}
+		onclick={choose(() => terminals.screens.copy(terminals.shown))}
 	>
+		<Icon name="copy" />{t.terminal.copy}{#if !settings.touch}<kbd aria-hidden="true">Ctrl+Shift+C</kbd>{/if}
+	</button>
 	{#if takesFiles}
-		<button class="row" role="menuitem" disabled={!isLive} onclick={choose(() => chooseFiles(session, app))}
-			><Icon name="open" />{t.terminal.addFiles}</button
-		>
+		<button class="row" role="menuitem" disabled={!isLive} onclick={choose(() => chooseFiles(session, app))}>
+			<Icon name="open" />{t.terminal.addFiles}
+		</button>
 	{/if}
 	{#if !settings.touch && settings.layout !== 'sheet' && session.machines.length > 1}
 		<button
@@ -69,14 +74,16 @@
 			role="menuitem"
 			title={terminals.canSplit ? undefined : t.pane.splitFull}
 			disabled={!terminals.canSplit}
-			onclick={choose(split)}><Icon name="columns" />{t.pane.split}</button
+			onclick={choose(split)}
 		>
+			<Icon name="columns" />{t.pane.split}
+		</button>
 	{/if}
-	<button class="row" role="menuitem" onclick={choose(toggleSize)}
-		><Icon name={isEnlarged ? 'shrink' : 'expand'} />{isEnlarged
+	<button class="row" role="menuitem" onclick={choose(toggleSize)}>
+		<Icon name={isEnlarged ? 'shrink' : 'expand'} />{isEnlarged
 			? t.pane.shrink
-			: t.pane.enlarge}{#if !settings.touch}<kbd aria-hidden="true">Alt+Z</kbd>{/if}</button
-	>
+			: t.pane.enlarge}{#if !settings.touch}<kbd aria-hidden="true">Alt+Z</kbd>{/if}
+	</button>
 </Popover>
 
 <style>

@@ -124,9 +124,9 @@
 	$effect(() => (isEmbedded || !hasFiles ? undefined : acceptDroppedFiles(pane, session, app)));
 </script>
 
-<section class="pane" class:touch id="terminal" bind:this={pane} bind:contentRect={box} aria-label={t.pane.terminal}>
+<section class={['pane', { touch }]} id="terminal" bind:this={pane} bind:contentRect={box} aria-label={t.pane.terminal}>
 	{#if sharesWidth}<EditorBeside {session} room={box!.width} />{/if}
-	<div class="side" class:half={sharesWidth}>
+	<div class={['side', { half: sharesWidth }]}>
 		<div class="bar">
 			<TerminalTabs
 				{session}
@@ -144,12 +144,12 @@
 			{#if session.phase === 'starting' && !early}
 				{#if !CatchingUp}<Starting {session} />{/if}
 			{:else if editor === 'instead'}
-				{@const Editor = EDITOR_PANE.current?.default}
+				{const Editor = $derived(EDITOR_PANE.current?.default)}
 				<div class="instead">
 					{#if Editor}<Editor {session} isAlone />{/if}
 				</div>
 			{:else if terminals.pane}
-				{@const Pane = PANES[terminals.pane].current?.default}
+				{const Pane = $derived(PANES[terminals.pane].current?.default)}
 				{#if Pane}<Pane {session} />{/if}
 			{:else}
 				{#each early ? [early] : columns as machine (machine)}
@@ -162,7 +162,7 @@
 				<CatchingUp {session} {preview} machines={columns} {hasTerminals} onend={() => (preview = undefined)} />
 			{/if}
 			{#if prompted && prompted === session.initial && !session.stopped}
-				{@const [first] = prompted.recording.cluster.machines}
+				{const [first] = $derived(prompted.recording.cluster.machines)}
 				<FirstPrompt machine={first!.name} onend={() => (prompted = undefined)} />
 			{/if}
 		</div>

@@ -94,13 +94,17 @@
 </script>
 
 <div class="tabs" role="tablist" tabindex="-1" aria-label={t.machines} onkeydown={arrows}>
-	<div class="machines" class:crowded={isCrowded} bind:this={machineList} bind:contentRect={room}>
+	<div class={['machines', { crowded: isCrowded }]} bind:this={machineList} bind:contentRect={room}>
 		{#each listed as { name, mark, label } (name)}
 			<button
 				role="tab"
-				class="tab"
-				class:beside={hasTerminals && columns.includes(name)}
-				class:idle={mark.condition === 'down' || mark.condition === 'off'}
+				class={[
+					'tab',
+					{
+						beside: hasTerminals && columns.includes(name),
+						idle: mark.condition === 'down' || mark.condition === 'off'
+					}
+				]}
 				aria-selected={hasTerminals && name === shown}
 				aria-label={label}
 				tabindex={hasTerminals && name === shown ? 0 : -1}
@@ -121,8 +125,10 @@
 				aria-selected={pane === name}
 				tabindex={pane === name ? 0 : -1}
 				data-pane={name}
-				onclick={() => terminals.showPane(name)}>{settings.t.panes[name]}</button
+				onclick={() => terminals.showPane(name)}
 			>
+				{settings.t.panes[name]}
+			</button>
 		{/each}
 		<!-- An editor beside the terminal has its own tabs, so this one would be a second tab for the same thing. -->
 		{#if editor && editor !== 'beside'}
@@ -133,8 +139,10 @@
 				aria-expanded={editor !== 'closed'}
 				tabindex={editor === 'instead' ? 0 : -1}
 				data-files
-				onclick={() => session.files.show()}>{settings.t.editor.tab}</button
+				onclick={() => session.files.show()}
 			>
+				{settings.t.editor.tab}
+			</button>
 		{/if}
 	{/if}
 </div>

@@ -14,12 +14,13 @@
 
 <div>
 	<button
-		class="button small"
-		class:primary={offer?.isApplied === false}
+		class={['button small', { primary: offer?.isApplied === false }]}
 		aria-disabled={!offer}
 		aria-label={isAll ? undefined : t.ofPatch(label, patches[0]!.service)}
-		onclick={firstClick(() => offer && shown.write(offer.text))}>{label}</button
+		onclick={firstClick(() => offer && shown.write(offer.text))}
 	>
+		{label}
+	</button>
 	<span role="status">{offer ? (offer.isApplied ? t.applied : '') : t.editedSince}</span>
 </div>
 

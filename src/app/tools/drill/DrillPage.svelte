@@ -60,7 +60,7 @@
 </script>
 
 {#if texts}
-	{@const t = texts.drillPage}
+	{const t = $derived(texts.drillPage)}
 	<main data-state={now}>
 		<StackPane bind:this={pane} {texts} onstart={() => void start()} />
 		<div class="report">

@@ -25,9 +25,9 @@
 <figure data-picture={name} aria-labelledby={titleId}>
 	<div class="head">
 		<strong id={titleId}>{title}</strong>
-		<button class="button ghost small" aria-pressed={asText} onclick={() => (asText = !asText)}
-			><Icon name={asText ? 'check' : 'list'} />{settings.t.diagram.asText}</button
-		>
+		<button class="button ghost small" aria-pressed={asText} onclick={() => (asText = !asText)}>
+			<Icon name={asText ? 'check' : 'list'} />{settings.t.diagram.asText}
+		</button>
 		{@render children?.()}
 	</div>
 	<div class="picture">

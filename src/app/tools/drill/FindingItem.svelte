@@ -48,7 +48,7 @@
 </script>
 
 {#snippet paragraphs(some: readonly Remark[])}
-	{@const advice = some.filter(({ type }) => type !== 'assumption')}
+	{const advice = $derived(some.filter(({ type }) => type !== 'assumption'))}
 	{#if advice.length > 0}
 		<p class="advice">
 			{#if isSuggestion(found, report.patches)}<b>{t.suggestion}</b>{/if}
@@ -70,9 +70,9 @@
 		</h2>
 		<div class="buttons">
 			<code>{found.kind}</code>
-			<button class="button small" onclick={() => shown.showLine(movedLine(found.line, source, shown.text))}
-				>{t.line(found.line)}</button
-			>
+			<button class="button small" onclick={() => shown.showLine(movedLine(found.line, source, shown.text))}>
+				{t.line(found.line)}
+			</button>
 			{#if run}<WatchButton {run} {shown} />{/if}
 		</div>
 	</div>
@@ -84,15 +84,18 @@
 				<Collapsible
 					within={source}
 					name="repeated {found.cause} {found.service} {found.line}"
-					title={t.asAbove([...new Set(repeated.map(({ type }) => type))])}>{@render paragraphs(repeated)}</Collapsible
+					title={t.asAbove([...new Set(repeated.map(({ type }) => type))])}
 				>
+					{@render paragraphs(repeated)}
+				</Collapsible>
 			{/if}
 			{#if lesson}
 				<p class="advice">
 					<a
 						href={(isEmbedded ? './' : '') + writeRoute({ page: 'lesson', lesson: lesson.id, step: found.lesson.step })}
-						>{t.lesson(inLanguage(lesson.title, settings.lessonLanguage))}</a
 					>
+						{t.lesson(inLanguage(lesson.title, settings.lessonLanguage))}
+					</a>
 				</p>
 			{/if}
 			{#if found.accepted}<p><b>{t.reason}</b> {found.accepted}</p>{/if}

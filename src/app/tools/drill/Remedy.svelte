@@ -37,10 +37,10 @@
 	>
 		<div class="pair">
 			{#each ['before', 'after'] as const as when (when)}
-				{@const run = proof[when]}
-				<Figure name="rollout" title={t[when]} view={rolloutOf(run, service, source.text)} {texts}
-					><WatchButton {run} {shown} /></Figure
-				>
+				{const run = $derived(proof[when])}
+				<Figure name="rollout" title={t[when]} view={rolloutOf(run, service, source.text)} {texts}>
+					<WatchButton {run} {shown} />
+				</Figure>
 			{/each}
 		</div>
 	</Collapsible>

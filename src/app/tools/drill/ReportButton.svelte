@@ -59,12 +59,12 @@
 </script>
 
 {#if texts && drilled && !session.facts.pastView}
-	{@const t = texts.drillPage}
-	<button class="button small primary open" aria-haspopup="dialog" onclick={async () => (text = await read())}
-		>{t.openReport}</button
-	>
+	{const t = $derived(texts.drillPage)}
+	<button class="button small primary open" aria-haspopup="dialog" onclick={async () => (text = await read())}>
+		{t.openReport}
+	</button>
 	{#if text !== undefined}
-		{@const [title, lead] = verdictOf(drilled.report, texts)}
+		{const [title, lead] = $derived(verdictOf(drilled.report, texts))}
 		<!-- Stop key events from propagating, so that shortcuts such as Ctrl+Z don't affect the page behind the dialog. -->
 		<dialog
 			bind:this={dialog}

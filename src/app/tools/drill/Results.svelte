@@ -43,10 +43,12 @@
 </script>
 
 {#snippet list(all: readonly Finding[], folds = false)}
-	{@const groups = groupsOf(all, folds)}
-	{@const remarks = remarksOf(
-		groups.map(([first]) => first),
-		drill
+	{const groups = $derived(groupsOf(all, folds))}
+	{const remarks = $derived(
+		remarksOf(
+			groups.map(([first]) => first),
+			drill
+		)
 	)}
 	{#if all.length > 0}<ol>
 			{#each groups as [found, ...others], i (keyOf(found))}
@@ -61,8 +63,10 @@
 							<Collapsible
 								within={source}
 								name={keyOf(found)}
-								title={t.sameWarning(others.map(({ service }) => service))}>{@render list(others)}</Collapsible
+								title={t.sameWarning(others.map(({ service }) => service))}
 							>
+								{@render list(others)}
+							</Collapsible>
 						</div>
 					{/if}
 				</FindingItem>
@@ -81,16 +85,16 @@
 	true
 )}
 {#if ignored.length > 0}
-	<Collapsible within={source} name="ignored" title={t.counted(t.ignored, ignored.length)}
-		>{@render list(ignored)}</Collapsible
-	>
+	<Collapsible within={source} name="ignored" title={t.counted(t.ignored, ignored.length)}>
+		{@render list(ignored)}
+	</Collapsible>
 {/if}
 {#if runs.length > 0 && !shown.isRunning}<div class="part"><StackFigure {shown} {findings} /></div>{/if}
 <div class="part">
 	{#if accepted.length > 0}
-		<Collapsible within={source} name="accepted" title={t.counted(t.accepted, accepted.length)}
-			>{@render list(accepted)}</Collapsible
-		>
+		<Collapsible within={source} name="accepted" title={t.counted(t.accepted, accepted.length)}>
+			{@render list(accepted)}
+		</Collapsible>
 	{/if}
 	{#if runs.length > 0}
 		<Collapsible within={source} name="tests" title={t.counted(t.tests, runs.length)}><Tests {shown} /></Collapsible>

@@ -12,8 +12,10 @@
 		<svelte:element this={TAGS[sign]} class="line">
 			<span class="number">{number}</span><span class="sign">{sign}</span><span
 				class="text"
-				style:--hang="{text.search(/\S|$/) + 2}ch"><CodeWords {text} /></span
+				style:--hang="{text.search(/\S|$/) + 2}ch"
 			>
+				<CodeWords {text} />
+			</span>
 		</svelte:element>
 	{/each}
 </code>

@@ -111,12 +111,12 @@
 		<span class="name">{drillState.file.name}</span>
 		<button class="button ghost" onclick={() => void importFiles(pickFiles())}><Icon name="open" />{t.open}</button>
 		<button
-			class="button"
-			class:primary={!isRunning && !isEmpty}
+			class={['button', { primary: !isRunning && !isEmpty }]}
 			aria-disabled={isEmpty && !isRunning}
 			onclick={firstClick(() => (isRunning ? drillState.stop() : isEmpty ? editor?.focus() : onstart()))}
-			>{isRunning ? t.stop : drillState.state === 'idle' ? t.run : t.again}</button
 		>
+			{isRunning ? t.stop : drillState.state === 'idle' ? t.run : t.again}
+		</button>
 	</div>
 	<div class="text" bind:this={place}></div>
 	<p class="visually-hidden" id={hintId}>{texts.editor.leave}</p>
@@ -127,24 +127,25 @@
 		onreplace={(problem) => editor?.replace(problem.odd ?? [])}
 	/>
 	<div class="foot">
-		<label
-			>{t.swarm}
+		<label>
+			{t.swarm}
 			<select bind:value={drillState.swarm}>
 				{#each SWARM_SIZES as [managers, workers], i (i)}<option value={i}>{t.size(managers, workers)}</option>{/each}
-			</select></label
-		>
+			</select>
+		</label>
 		{#each drillState.extraFiles as file (file.name)}
 			<button
 				class="button small"
 				aria-label={t.remove(file.name)}
 				onclick={() => (drillState.extraFiles = drillState.extraFiles.filter((other) => other !== file))}
-				>{file.name}<Icon name="cross" size={12} /></button
 			>
+				{file.name}<Icon name="cross" size={12} />
+			</button>
 		{/each}
 		{#each drillState.unmatchedPaths.filter((path) => !drillState.extraFiles.some(({ name }) => name === path)) as path (path)}
-			<button class="button ghost small" onclick={() => void importFiles(pickFiles(), path)}
-				><Icon name="open" />{t.add(path)}</button
-			>
+			<button class="button ghost small" onclick={() => void importFiles(pickFiles(), path)}>
+				<Icon name="open" />{t.add(path)}
+			</button>
 		{/each}
 	</div>
 </section>

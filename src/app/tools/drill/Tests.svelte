@@ -17,8 +17,8 @@
 </div>
 <ol aria-label={t.tests}>
 	{#each shown.report.runs as run, i (i)}
-		{@const { served, failed, strip } = run.visits}
-		{@const headlines = new Set(run.findings.map((found) => drill.findings[found.cause](found)[0]))}
+		{const { served, failed, strip } = $derived(run.visits)}
+		{const headlines = $derived(new Set(run.findings.map((found) => drill.findings[found.cause](found)[0])))}
 		<li class="row-of" data-test="{run.type} {run.service}">
 			<TestMark mark={runStatusOf(run)} label={drill.marks[runStatusOf(run)]} />
 			<p class="did"><TextWithCode text={drill.tests[run.type](run.service)} /></p>

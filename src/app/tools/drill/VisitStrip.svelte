@@ -5,7 +5,7 @@
 
 <svg width="{(strip.length * 7) / 16}rem" viewBox="0 0 {strip.length * 7} 21" role="img" aria-label={label}>
 	<title>{label}</title>
-	{#each strip as failed, i (i)}<rect class:failed x={i * 7} y={failed ? 11 : 0} width="5" height="10" />{/each}
+	{#each strip as failed, i (i)}<rect class={{ failed }} x={i * 7} y={failed ? 11 : 0} width="5" height="10" />{/each}
 </svg>
 
 <style>

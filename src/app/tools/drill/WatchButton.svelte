@@ -12,6 +12,8 @@
 	<button
 		class="button small watch"
 		aria-label={t.watchThis(drill.tests[run.type](run.service).replaceAll('`', ''))}
-		onclick={firstClick(() => shown.watch?.(run))}>{t.watch}</button
+		onclick={firstClick(() => shown.watch?.(run))}
 	>
+		{t.watch}
+	</button>
 {/if}

@@ -52,8 +52,9 @@
 		<p class="lead">{t.lead}</p>
 		<form>
 			<p class="go">
-				<button class="button primary" onclick={start} disabled={!recording}>{t.go}<Icon name="chevron-right" /></button
-				>
+				<button class="button primary" onclick={start} disabled={!recording}>
+					{t.go}<Icon name="chevron-right" />
+				</button>
 				<span>{choice.kind === 'mode' ? t.preview(choice.managers, workers) : t.kinds[choice.kind]}</span>
 			</p>
 			<details id="sandbox-settings">

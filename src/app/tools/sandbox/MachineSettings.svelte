@@ -55,13 +55,13 @@
 			inputmode="numeric"
 			autocomplete="off"
 			bind:value={choice.workersText}
-			class:bad={workers === undefined}
+			class={{ bad: workers === undefined }}
 			aria-invalid={workers === undefined}
 			aria-describedby="workers-text"
 		/>
-		<span id="workers-text" class:error={workers === undefined}
-			>{workers === undefined ? t.workersError(MAX_WORKERS) : t.upTo(MAX_WORKERS)}</span
-		>
+		<span id="workers-text" class={{ error: workers === undefined }}>
+			{workers === undefined ? t.workersError(MAX_WORKERS) : t.upTo(MAX_WORKERS)}
+		</span>
 	</div>
 
 	<div class="pair">
@@ -92,9 +92,9 @@
 	<ul class="machines">
 		{#each classicShape(choice.kind).machines as { name, host, docker, labels, services } (name)}
 			<li>
-				<strong>{name}</strong><span>192.168.0.{host}</span><span
-					>{services?.join(', ') ?? (docker === false ? t.clientOnly : `Docker, ${labels?.join(', ') ?? ''}`)}</span
-				>
+				<strong>{name}</strong><span>192.168.0.{host}</span><span>
+					{services?.join(', ') ?? (docker === false ? t.clientOnly : `Docker, ${labels?.join(', ') ?? ''}`)}
+				</span>
 			</li>
 		{/each}
 	</ul>
@@ -107,11 +107,11 @@
 		inputmode="numeric"
 		autocomplete="off"
 		bind:value={choice.seedText}
-		class:bad={seed === undefined}
+		class={{ bad: seed === undefined }}
 		aria-invalid={seed === undefined}
 		aria-describedby="seed-text"
 	/>
-	<span id="seed-text" class:error={seed === undefined}>{seed === undefined ? t.seedError : t.seedText}</span>
+	<span id="seed-text" class={{ error: seed === undefined }}>{seed === undefined ? t.seedError : t.seedText}</span>
 </div>
 
 <style>

@@ -37,9 +37,9 @@
 		{#each links as { key, a, b } (key)}<line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />{/each}
 	{/if}
 	{#each ring as { name, x, y } (name)}
-		<g transform="translate({x} {y})"
-			><path class="machine" d={machinePath('manager', managers >= 5 ? 36 : 42)} /><text y="4.5">{name}</text></g
-		>
+		<g transform="translate({x} {y})">
+			<path class="machine" d={machinePath('manager', managers >= 5 ? 36 : 42)} /><text y="4.5">{name}</text>
+		</g>
 	{/each}
 	{#each boxes as { name, x, y } (name)}
 		<g transform="translate({x} {y})">

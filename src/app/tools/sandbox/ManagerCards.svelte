@@ -14,7 +14,7 @@
 	<legend>{t.managers}</legend>
 	<div class="cards">
 		{#each MANAGER_COUNTS as count, i (count)}
-			<label class="card" class:chosen={managers === count}>
+			<label class={['card', { chosen: managers === count }]}>
 				<input type="radio" name="managers" value={count} bind:group={managers} />
 				<svg width={count * 19} height="18" viewBox="0 0 {count * 19} 18" aria-hidden="true">
 					{#each { length: count } as _, n (n)}<polygon

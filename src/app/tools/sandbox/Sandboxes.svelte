@@ -79,24 +79,26 @@
 					{:else}
 						<button class="open" data-world={world.id} onclick={() => app.go({ page: 'sandbox', world: world.id })}>
 							<strong>{nameOf(world)}</strong>
-							<span
-								>{#if world.id === app.sandboxes.id}{t.running}{:else if world.at > 0}{dates.format(
-										world.at
-									)}{/if}</span
-							>
+							<span>
+								{#if world.id === app.sandboxes.id}{t.running}{:else if world.at > 0}{dates.format(world.at)}{/if}
+							</span>
 							<span>{t.about(world.machines, formatClock(world.end, false))}</span>
 						</button>
 						<button
 							class="button ghost small"
 							aria-label={t.renameOne(nameOf(world))}
-							onclick={() => void rename(world)}>{t.rename}</button
+							onclick={() => void rename(world)}
 						>
+							{t.rename}
+						</button>
 						<button
 							class="icon-button"
 							aria-label={t.removeOne(nameOf(world))}
 							title={t.remove}
-							onclick={() => (removing = world)}><Icon name="cross" size={14} /></button
+							onclick={() => (removing = world)}
 						>
+							<Icon name="cross" size={14} />
+						</button>
 					{/if}
 				</li>
 			{/each}
@@ -105,7 +107,7 @@
 {/if}
 
 {#if removing}
-	{@const world = removing}
+	{const world = $derived(removing)}
 	<Dialog
 		title={t.removeTitle(nameOf(world))}
 		text={t.removeText}

@@ -25,9 +25,9 @@
 		{/each}
 	</ul>
 	<p>
-		<button class="button" {disabled} onclick={firstClick(() => onchoose('own'))}
-			><Icon name="open" />{stacks.own}</button
-		>
+		<button class="button" {disabled} onclick={firstClick(() => onchoose('own'))}>
+			<Icon name="open" />{stacks.own}
+		</button>
 		<a class="button" href="#/drill"><Icon name="bolt" />{settings.t.top.drill}</a>
 		<span>{t.ownStays}</span>
 	</p>

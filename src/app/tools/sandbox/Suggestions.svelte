@@ -70,9 +70,14 @@
 			{#if starter}
 				<p class="choices traffic">
 					<strong>{words.first}</strong>
-					<button class="button small" data-visitors title={visitors} onclick={firstClick(() => run(starter, visitors))}
-						>{words.visitors}</button
+					<button
+						class="button small"
+						data-visitors
+						title={visitors}
+						onclick={firstClick(() => run(starter, visitors))}
 					>
+						{words.visitors}
+					</button>
 				</p>
 			{/if}
 			<p class="choices breakages">
@@ -82,13 +87,15 @@
 						class="button small"
 						data-breakage={kind}
 						title="fault {fault}"
-						onclick={firstClick(() => inject(fault))}>{words.breakages[kind]}</button
+						onclick={firstClick(() => inject(fault))}
 					>
+						{words.breakages[kind]}
+					</button>
 				{/each}
 				{#if isBroken}
-					<button class="button small ghost" title="fault repair" onclick={firstClick(() => inject('repair'))}
-						><Icon name="heal" size={14} />{words.repair}</button
-					>
+					<button class="button small ghost" title="fault repair" onclick={firstClick(() => inject('repair'))}>
+						<Icon name="heal" size={14} />{words.repair}
+					</button>
 				{/if}
 			</p>
 			{#if isUntouched}
@@ -99,19 +106,21 @@
 							class="button small"
 							data-example={name}
 							title={t.examples[name].text}
-							onclick={firstClick(() => open(name))}>{t.examples[name].title}</button
+							onclick={firstClick(() => open(name))}
 						>
+							{t.examples[name].title}
+						</button>
 					{/each}
-					<button class="button small ghost" onclick={firstClick(() => open('own'))}
-						><Icon name="open" size={14} />{t.own}</button
-					>
+					<button class="button small ghost" onclick={firstClick(() => open('own'))}>
+						<Icon name="open" size={14} />{t.own}
+					</button>
 				</p>
 				<p class="edit">{t.howToEdit(app.settings.t.editor.tab)} <code>nano compose.yaml</code></p>
 			{/if}
 		</div>
-		<button class="icon-button" aria-label={t.hide} title={t.hide} onclick={dismiss}
-			><Icon name="cross" size={14} /></button
-		>
+		<button class="icon-button" aria-label={t.hide} title={t.hide} onclick={dismiss}>
+			<Icon name="cross" size={14} />
+		</button>
 	</section>
 {/if}
 

@@ -25,5 +25,7 @@
 	stroke="currentColor"
 	stroke-width={solid ? 0.75 : 1.5}
 	stroke-linecap="round"
-	stroke-linejoin="round"><path d={drawing} /></svg
+	stroke-linejoin="round"
 >
+	<path d={drawing} />
+</svg>

@@ -15,8 +15,7 @@
 	height="{size / 16}rem"
 	viewBox="-8 -8 16 16"
 	aria-hidden="true"
-	class={mark.condition}
-	class:leader={mark.leader}
+	class={[mark.condition, { leader: mark.leader }]}
 >
 	<path d={(mark.condition === 'up' ? machinePath : machineOutline)(mark.shape, ICON_RADIUS)} class="body" />
 	{#if mark.condition === 'down' || mark.condition === 'off'}

@@ -10,9 +10,10 @@
 </script>
 
 {#each text.split('`') as piece, i (i)}{#if i % 2 === 1}<code
-			class:flag={/^(?=\S*-)\S{2,25}$/.test(piece)}
-			class:uncopyable={uncopyable?.includes(piece)}>{piece}</code
-		>{:else}{piece}{/if}{/each}
+			class={{ flag: /^(?=\S*-)\S{2,25}$/.test(piece), uncopyable: uncopyable?.includes(piece) }}
+		>
+			{piece}
+		</code>{:else}{piece}{/if}{/each}
 
 <style>
 	code {

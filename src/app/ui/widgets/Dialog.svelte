@@ -25,8 +25,10 @@
 			onclick={() => {
 				dialog.close();
 				onyes();
-			}}>{yes}</button
+			}}
 		>
+			{yes}
+		</button>
 	</div>
 </dialog>
 

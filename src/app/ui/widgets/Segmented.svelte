@@ -26,7 +26,7 @@
 	}
 </script>
 
-<div class="segmented" class:wide role="radiogroup" tabindex="-1" aria-label={label} onkeydown={key}>
+<div class={['segmented', { wide }]} role="radiogroup" tabindex="-1" aria-label={label} onkeydown={key}>
 	{#each options as option (option.value)}
 		<button
 			type="button"
@@ -34,8 +34,10 @@
 			aria-checked={option.value === value}
 			tabindex={option.value === value ? 0 : -1}
 			lang={option.lang}
-			onclick={() => onchange(option.value)}>{option.text}</button
+			onclick={() => onchange(option.value)}
 		>
+			{option.text}
+		</button>
 	{/each}
 </div>
 

@@ -49,10 +49,8 @@
 	}
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
-	class={orientation}
-	class:dragging
+	class={[orientation, { dragging }]}
 	role="separator"
 	tabindex="0"
 	aria-label={label}

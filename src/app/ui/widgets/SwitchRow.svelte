@@ -14,9 +14,9 @@
 </script>
 
 <button class="row" role="menuitemcheckbox" aria-checked={isOn} data-switch={name} onclick={() => onchange(!isOn)}>
-	<span
-		>{#if isOn}<Icon name="check" size={12} />{/if}</span
-	>{@render children()}
+	<span>
+		{#if isOn}<Icon name="check" size={12} />{/if}
+	</span>{@render children()}
 </button>
 
 <style>

@@ -1,7 +1,6 @@
 import type { VisitFailure } from '../../trace-events.ts';
 import { appView, type AppViewModel } from '../../view/app/app.ts';
 import type { ClusterView } from '../../view/cluster.ts';
-import { groupBy } from '../../view/group-by.ts';
 import { rolloutView, type Rollout, type RolloutViewModel } from '../../view/rollout/rollout.ts';
 import { withoutStack } from '../../view/stacks.ts';
 import { World } from '../../world/world.ts';
@@ -126,7 +125,7 @@ function redactRollout(rollout: Rollout, name: string, redact: Redact, hasOwnVal
 		culprit: culprit && bar(culprit),
 		update: update && { ...update, old: update.old.map(label), wanted: label(update.wanted) },
 		rows: rows.map((row) => ({ ...row, bars: row.bars.map(bar) })),
-		visitors: [...groupBy(visitors, ({ site }) => redact(site))].flatMap(([site, alike]) =>
+		visitors: [...Map.groupBy(visitors, ({ site }) => redact(site))].flatMap(([site, alike]) =>
 			alike.map((row, i) => ({
 				...row,
 				site: alike.length > 1 ? `${site} (${i + 1})` : site,

@@ -1,10 +1,9 @@
-import { groupBy } from '../../view/group-by.ts';
 import type { Finding } from '../report.ts';
 
 export type Group = [first: Finding, ...others: Finding[]];
 
 export const grouped = (findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] =>
-	[...groupBy(findings, keyOf).values()] as Group[];
+	[...Map.groupBy(findings, keyOf).values()] as Group[];
 
 /**
  * Returns a key for grouping warnings that differ only in service, node and numbers. The report explains each group

@@ -1,4 +1,3 @@
-import { groupBy } from '../../view/group-by.ts';
 import type { DrillReportTexts } from '../english/texts.ts';
 import type { Assumption, Finding } from '../report.ts';
 
@@ -23,7 +22,7 @@ export function remarksOf(
 ): Map<Finding, Remark[]> {
 	const sentenceOf = (one: Assumption): string => texts.assumptions[one.guess](one);
 	const distinct = new Map(findings.flatMap(({ restsOn = [] }) => restsOn).map((one) => [sentenceOf(one), one]));
-	const similar = groupBy([...distinct.values()], similarityKey);
+	const similar = Map.groupBy([...distinct.values()], similarityKey);
 	const assumed = (one: Assumption): string => {
 		const group = similar.get(similarityKey(one)) ?? [];
 		return (group.length > 1 ? texts.mergedAssumptions[one.guess]?.(group, one) : undefined) ?? sentenceOf(one);

@@ -4,7 +4,6 @@ import { addTraffic, type AppFailure, type RequestPath } from './traffic.ts';
 import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
 import { blockedFromOutside } from '../ingress/firewall.ts';
-import { groupBy } from '../group-by.ts';
 import { isRunning, runningTasks } from '../running.ts';
 import { blockingSettings, type Setting } from '../diagnosis/settings.ts';
 import { withoutStack } from '../stacks.ts';
@@ -107,7 +106,7 @@ export const OUTSIDE = 'outside';
 export function appView(view: ClusterView): AppViewModel {
 	const store = view.bestStore();
 	const services = [...(store?.services.values() ?? [])];
-	const tasks = groupBy([...(store?.tasks.values() ?? [])], ({ serviceId }) => serviceId);
+	const tasks = Map.groupBy([...(store?.tasks.values() ?? [])], ({ serviceId }) => serviceId);
 	const running = runningTasks(view);
 	const volumes = [...view.machines.keys()].flatMap((machine) => volumesOn(view, machine, services));
 	const wirings = services.map((service) => wiringOf(service, services));
@@ -293,7 +292,7 @@ function volumesOf({ name }: ServiceSummary, mounts: readonly string[], all: rea
 	const own = all
 		.filter(({ users, lastUser, hasData }) => users.some(isOwn) || (hasData && isOwn(lastUser)))
 		.sort((a, b) => Number(b.users.length > 0) - Number(a.users.length > 0));
-	const alike = groupBy(own, (one) =>
+	const alike = Map.groupBy(own, (one) =>
 		JSON.stringify([one.kind === 'anonymous' ? '' : one.name, one.content, one.users.length > 0])
 	);
 	return [

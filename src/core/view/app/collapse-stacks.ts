@@ -1,5 +1,4 @@
 import { emptyBox, type AppBox, type AppLink, type AppViewModel } from './app.ts';
-import { groupBy } from '../group-by.ts';
 
 /**
  * Collapses each of `stacks` into a single box. Links within a stack are dropped, and links to or from it are merged.
@@ -8,7 +7,7 @@ export function collapseStacks(view: AppViewModel, stacks: readonly string[]): A
 	if (stacks.length === 0) return view;
 	const keys = new Map(view.boxes.map(({ key, stack }) => [key, stacks.includes(stack) ? `stack ${stack}` : key]));
 	const moved = view.links.map((link) => ({ ...link, from: keys.get(link.from)!, to: keys.get(link.to) ?? '' }));
-	const boxes = [...groupBy(view.boxes, ({ key }) => keys.get(key)!)].map(([key, members]): AppBox => {
+	const boxes = [...Map.groupBy(view.boxes, ({ key }) => keys.get(key)!)].map(([key, members]): AppBox => {
 		const first = members[0]!;
 		if (first.key === key) return first;
 		return {
@@ -24,7 +23,7 @@ export function collapseStacks(view: AppViewModel, stacks: readonly string[]): A
 		};
 	});
 	const between = moved.filter(({ from, to }) => from !== to);
-	const links = [...groupBy(between, ({ key, from, to }) => (to === '' ? key : `${from} > ${to}`))].map(
+	const links = [...Map.groupBy(between, ({ key, from, to }) => (to === '' ? key : `${from} > ${to}`))].map(
 		([key, same]): AppLink => ({
 			...(same.find(({ isFailing }) => isFailing) ?? same.find(({ failed }) => failed > 0) ?? same[0]!),
 			key,

@@ -5,7 +5,6 @@ import type { ClusterView } from '../cluster.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
 import { visitCounts } from '../reducers/visitors.ts';
 import { countedWays } from '../requests/counted-requests.ts';
-import { groupBy } from '../group-by.ts';
 import { shortImage } from '../versions.ts';
 import { isTraefik } from './wiring.ts';
 
@@ -84,7 +83,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 				.filter(({ to }) => to !== '')
 				.forEach((boxHop) => linkOf(boxHop, journey));
 
-	const sources = groupBy(journeys, sourceOf);
+	const sources = Map.groupBy(journeys, sourceOf);
 	const failuresByReason = new Map<string, number>();
 	return journeys.map((journey) => {
 		const taken = new Map<AppLink, BoxHop>();

@@ -1,7 +1,6 @@
 import type { Hop, JourneyReport, PortAccess } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import { accessTo } from './firewall.ts';
-import { groupBy } from '../group-by.ts';
 import type { MachineMark } from '../machine-mark.ts';
 
 /** A machine's network interface, with the ports that its firewall allows and blocks. */
@@ -117,7 +116,7 @@ export function accessOf(
  */
 function portNames(ports: readonly PortAccess[], isWanted: (port: PortAccess) => boolean, namesUdp = false): string[] {
 	const sorted = [...ports].sort((a, b) => (a.port || Infinity) - (b.port || Infinity));
-	return [...groupBy(sorted, ({ port }) => String(port || 'ESP'))].flatMap(([name, same]) =>
+	return [...Map.groupBy(sorted, ({ port }) => String(port || 'ESP'))].flatMap(([name, same]) =>
 		same.every(isWanted) && !(namesUdp && same.every(({ protocol }) => protocol === 'udp'))
 			? name
 			: same.filter(isWanted).map(({ protocol }) => `${name}/${protocol}`)

@@ -3,7 +3,6 @@ import type { ClusterView, SeenEvent } from '../cluster.ts';
 import { currentRequest } from '../requests/current-request.ts';
 import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
-import { groupBy } from '../group-by.ts';
 import { standingOf } from '../lifetime.ts';
 import { NO_SUBJECT, type Subject } from '../subject.ts';
 import { addressOf, burstOf, requestOf, standingRequests, type Burst } from './standing-requests.ts';
@@ -325,7 +324,7 @@ function nodesOf(nodeRows: readonly NodeRow[], flight: IngressRequest | undefine
 	const shown = nodeRows.filter(
 		({ mark }) => mark.nodeId !== '' || touched.has(mark.machine) || view.machines.get(mark.machine)?.publicAddress
 	);
-	return [...groupBy(shown, ({ mark }) => mark.machine)].map(
+	return [...Map.groupBy(shown, ({ mark }) => mark.machine)].map(
 		([machine, same]) => same.find(({ mark }) => mark.nodeId === view.machines.get(machine)?.nodeId) ?? same.at(-1)!
 	);
 }
@@ -552,7 +551,7 @@ function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyVie
 		if (kind !== 'tasks') continue;
 		const keyOf = (stop: Stop): string =>
 			slotOf(stop.name, stop.task?.service ?? (isService ? name : ''), stop.machine);
-		for (const [slot, same] of groupBy(stops, keyOf))
+		for (const [slot, same] of Map.groupBy(stops, keyOf))
 			(same.find(({ task }) => task && isWanted(task)) ?? same[0]!).count = counts.get(slot) ?? 0;
 	}
 }

@@ -6,7 +6,6 @@ import type { RequestView } from '../reducers/requests.ts';
 import { shownReason } from '../reducers/visitors.ts';
 import { reasonOfVisit } from '../requests/request-summary.ts';
 import { countedWays, pollTest } from '../requests/counted-requests.ts';
-import { groupBy } from '../group-by.ts';
 import { isBlocked, isStillBlocked } from './access.ts';
 import { asJourney, isOutdated } from '../requests/request-journey.ts';
 
@@ -44,7 +43,7 @@ export function portRequests(view: ClusterView): PortRequests {
 	const ways = [...countedWays(view), ...others].filter(counts);
 	const isRepaired = (one: JourneyView): boolean =>
 		one.seq < view.journeys.firewallSeq && one.hops.some(isBlocked) && !isStillBlocked(one, view);
-	const sites = groupBy(
+	const sites = Map.groupBy(
 		ways.filter((one) => one.by === 'visitor' && !isRepaired(one)),
 		({ site }) => site
 	);

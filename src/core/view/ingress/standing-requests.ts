@@ -1,7 +1,6 @@
 // Decides which of the learner's requests still say something about the present, and sums up the last command's.
 import type { Hop, HopFailure } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
-import { groupBy } from '../group-by.ts';
 import { standingOf } from '../lifetime.ts';
 import { MAX_RECENT, type JourneyView } from '../reducers/journeys.ts';
 import type { RequestView } from '../reducers/requests.ts';
@@ -125,8 +124,11 @@ export function burstOf(recent: readonly JourneyView[], view: ClusterView): Burs
 		results: own.map(resultOf),
 		connections: own.filter((one, i) => i === 0 || !requestOf(one, view)?.isKept).length,
 		isTail: own.length >= MAX_RECENT,
-		answers: [...groupBy(names, (name) => name)].map(([by, { length }]) => ({ by, count: length })),
-		failures: [...groupBy(failures, (one) => one).values()].map((same) => ({ failure: same[0]!, count: same.length }))
+		answers: [...Map.groupBy(names, (name) => name)].map(([by, { length }]) => ({ by, count: length })),
+		failures: [...Map.groupBy(failures, (one) => one).values()].map((same) => ({
+			failure: same[0]!,
+			count: same.length
+		}))
 	};
 }
 

@@ -1,6 +1,5 @@
 // What decides where tasks can go, for the nodes on which it currently matters: labels and reservations.
 import type { NodeSummary, ResourceAmount, ServiceSummary, TaskSummary } from '../../trace-events.ts';
-import { groupBy } from '../group-by.ts';
 import { isEnded } from '../task-states.ts';
 
 /** One resource of a node, with the share that each service has reserved. */
@@ -41,7 +40,7 @@ export function reservationsByNode(
 	services: readonly ServiceSummary[],
 	tasks: readonly TaskSummary[]
 ): Map<string, Reservations> {
-	const byNode = groupBy(
+	const byNode = Map.groupBy(
 		tasks.filter(({ reserved, state }) => reserved && !isEnded(state)),
 		({ nodeId, state }) => (state === 'pending' ? '' : nodeId)
 	);

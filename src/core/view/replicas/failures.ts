@@ -1,6 +1,5 @@
 import type { ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
-import { groupBy } from '../group-by.ts';
 import { standingOf } from '../lifetime.ts';
 import { digestOn } from '../reducers/images.ts';
 import { shortImage, templateKey } from '../versions.ts';
@@ -47,7 +46,7 @@ export function currentFailures(
 		.at(-1);
 	const rolledBack = lastOther && service.updateState.startsWith('rollback') ? templateKey(lastOther) : undefined;
 	const slotOf = ({ slot, nodeId }: TaskSummary): string => (slot > 0 ? String(slot) : nodeId);
-	const slots = groupBy(tasks, slotOf);
+	const slots = Map.groupBy(tasks, slotOf);
 	return [...failed].filter((task) => {
 		if (isGivenUp(task, service, view) || hasImageNow(task, view)) return false;
 		const failure = { t: task.stateAt, seq: view.seqOf(`task ${task.id}`) ?? Infinity };

@@ -1,7 +1,6 @@
 import type { ImageName } from '../../trace-events.ts';
 import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
-import { groupBy } from '../group-by.ts';
 import { isEnded } from '../task-states.ts';
 import { imageName, taskOfContainer } from '../text/names.ts';
 import { runningContainers } from '../running.ts';
@@ -76,7 +75,7 @@ export function imagesView(view: ClusterView): ImagesView {
 		pinned: [...(view.bestStore()?.services.values() ?? [])].flatMap(({ name, image }) =>
 			hasOldImage(view, image, undefined) ? name : []
 		),
-		logins: groupBy(loginsOf(view), ({ machine }) => machine)
+		logins: Map.groupBy(loginsOf(view), ({ machine }) => machine)
 	};
 }
 

@@ -16,7 +16,6 @@ import { managerLinks, type ManagerLink } from './links.ts';
 import type { Placement } from '../reducers/placements.ts';
 import { currentFailures, isGivenUp } from './failures.ts';
 import type { StoreView } from '../reducers/stores.ts';
-import { groupBy } from '../group-by.ts';
 import { hasOldImage, type ImagesView } from './images.ts';
 import { rulesOf, type Rule } from './rules.ts';
 import { conditionOf, isUnnoticed, markMachine, type MachineMark, type ShapeOf } from '../machine-mark.ts';
@@ -327,7 +326,7 @@ function indexOf(
 	services: ServiceSummary[],
 	tasks: TaskSummary[]
 ): TaskIndex {
-	const byService = groupBy(tasks, ({ serviceId }) => serviceId);
+	const byService = Map.groupBy(tasks, ({ serviceId }) => serviceId);
 	const successors = new Map<string, TaskSummary>();
 	for (const task of tasks) if (!successors.has(task.replaces)) successors.set(task.replaces, task);
 	const nodeIds = new Set([...(store?.nodes.keys() ?? []), ...tasks.map(({ nodeId }) => nodeId)]);
@@ -401,7 +400,7 @@ function rowsOf(
 		(a, b) => rank(a.hostname) - rank(b.hostname) || isCurrent(a) - isCurrent(b) || (a.id < b.id ? -1 : 1)
 	);
 	const lastOf = new Map(nodes.map((node) => [node.hostname, node]));
-	const marksOf = groupBy(marks, ({ id }) => store?.tasks.get(id)?.nodeId ?? '');
+	const marksOf = Map.groupBy(marks, ({ id }) => store?.tasks.get(id)?.nodeId ?? '');
 	const labelsOf = usedLabels(services, view.lessonLabels);
 	const reservations = reservationsByNode(nodes, services, [...(store?.tasks.values() ?? [])]);
 	const linkOf = managerLinks(view);
@@ -582,7 +581,7 @@ function bandOf(
 	);
 	const versions = index.versions.get(service.id) ?? new Versions(service, []);
 	const isReplicated = service.mode === 'replicated' || service.mode === 'replicated-job';
-	const bySlot = groupBy(own, (task) => (isReplicated ? String(task.slot) : task.nodeId));
+	const bySlot = Map.groupBy(own, (task) => (isReplicated ? String(task.slot) : task.nodeId));
 	const keys = [...bySlot.keys()];
 	if (isReplicated) {
 		for (let slot = 1; keys.length < service.replicas; slot++) if (!bySlot.has(String(slot))) keys.push(String(slot));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { render } from 'svelte/server';
 import { expect, it } from 'vitest';
 import AppDiagram from '../../../../src/app/cluster/diagrams/app/AppDiagram.svelte';
@@ -36,8 +36,8 @@ const application = fc.array(service, { minLength: 1, maxLength: 20, size: 'max'
 const overlapping = (all: Box[]): Box[] => all.filter((a) => all.some((b) => a !== b && overlap(a, b)));
 const numRuns = 15;
 
-it(`lays out ${numRuns} random applications without overlaps, including ones with cyclic links`, () => {
-	fc.assert(
+it(`lays out ${numRuns} random applications without overlaps, including ones with cyclic links`, async () => {
+	await fc.assert(
 		fc.property(application, (view) => {
 			for (const width of [360, 1200]) {
 				const {
@@ -55,8 +55,8 @@ it(`lays out ${numRuns} random applications without overlaps, including ones wit
 	);
 });
 
-it.each(['focus', 'phone', 'peek'] as const)('is drawn in the size %s', (size) => {
-	const [view] = fc.sample(application, { seed: 1, numRuns: 1 }) as [AppViewModel];
+it.each(['focus', 'phone', 'peek'] as const)('is drawn in the size %s', async (size) => {
+	const [view] = (await fc.sample(application, { seed: 1, numRuns: 1 })) as [AppViewModel];
 	for (const language of ['en', 'zh-CN'] as const) {
 		const props = { view, size, language, now: 0, speed: 1, playing: false, onfocus() {}, onmenu() {} };
 		const { body } = render(AppDiagram, { props });

@@ -241,8 +241,7 @@ describe('the driver of a world', () => {
 	});
 
 	it('only creates the world of the latest start, however long an earlier one takes to load', async () => {
-		let arrive = (): void => undefined;
-		const waiting = new Promise<void>((resolve) => (arrive = resolve));
+		const { promise: waiting, resolve: arrive } = Promise.withResolvers<void>();
 		const driver = new Driver(
 			(start) => (start.speed === 1 ? waiting : Promise.resolve()).then(() => standInMakers(start)),
 			{

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FAILSAFE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { changedRows } from '../../../../src/core/drill/output/excerpts.ts';
@@ -27,7 +27,7 @@ function valuesIn(text: string): string[] {
 	return flat(load(text, { schema: FAILSAFE_SCHEMA.withTags(mergeTag) }), '');
 }
 
-test("edits only change the keys that they name, and keep the author's text", () => {
+test("edits only change the keys that they name, and keep the author's text", async () => {
 	let count = 0;
 	const property = fc.property(randomStack, ({ texts, edits }) => {
 		const sources = sourcesOf(...texts);
@@ -49,7 +49,7 @@ test("edits only change the keys that they name, and keep the author's text", ()
 		}
 		count++;
 	});
-	fc.assert(property, { seed: Number(process.env['SEED'] ?? 1), numRuns: Number(process.env['SEEDS'] ?? 60) });
+	await fc.assert(property, { seed: Number(process.env['SEED'] ?? 1), numRuns: Number(process.env['SEEDS'] ?? 60) });
 	console.log(`${count} stacks edited`);
 	expect(count).toBeGreaterThan(0);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Edit } from '../../../../src/core/drill/patches/edits.ts';
 
 /** Scalars that some YAML library reads or prints differently from Docker. */

@@ -57,7 +57,7 @@
 </script>
 
 {#snippet summary(title: string, lessons: readonly string[], due: number)}
-	{@const titles = book.lessonsWith(lessons).map((lesson) => lesson.title)}
+	{const titles = $derived(book.lessonsWith(lessons).map((lesson) => lesson.title))}
 	<div>
 		<h3>{title}</h3>
 		<p>{titles.join(' · ')}</p>

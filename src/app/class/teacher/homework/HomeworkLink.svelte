@@ -50,7 +50,7 @@
 		bind:value={() => typed, setSite}
 		onchange={() => (isTyping = false)}
 	/>
-	<p id="homework-site" class="note" class:bad={problem} role="status">
+	<p id="homework-site" class={['note', { bad: problem }]} role="status">
 		<Icon name={problem ? 'cut' : 'web'} size={18} />{problem ?? t.checkSite}
 	</p>
 {/if}

@@ -71,7 +71,7 @@
 	<g
 		transform={translate(place)}
 		data-mark={box.kind === 'stack' ? undefined : box.id ? `service ${box.id}` : box.key}
-		class:aside={isService && isAside(subject, box.name) && !isInTrouble}
+		class={{ aside: isService && isAside(subject, box.name) && !isInTrouble }}
 		data-box={box.name}
 		data-service={isService ? box.name : undefined}
 		data-selects={isService ? '' : undefined}
@@ -81,16 +81,18 @@
 		aria-label={label}
 	>
 		{#if box.kind === 'stack'}<rect class="body behind" x="3" y="3" {width} {height} rx="6" />{/if}
-		<rect class="body" class:subject={isSubject} class:failing={isFailing} {width} {height} rx="6" />
+		<rect class={['body', { subject: isSubject, failing: isFailing }]} {width} {height} rx="6" />
 		<rect class="ring" x="-3" y="-3" width={width + 6} height={height + 6} rx="8" />
 		{#if card.tab.width > 0}
 			<g class="tab" transform={translate({ x: -card.tab.width, y: place.tabY - card.tab.height / 2 })}>
 				<rect width={card.tab.width} height={card.tab.height} rx="3" />
 				{#each card.tab.lines as line, i (i)}<text
-						class:blocked={box.blockedPorts.includes(line)}
+						class={{ blocked: box.blockedPorts.includes(line) }}
 						x={card.tab.width / 2}
-						y={(i + 1) * LINE - 0.5}>{line}</text
-					>{/each}
+						y={(i + 1) * LINE - 0.5}
+					>
+						{line}
+					</text>{/each}
 			</g>
 		{/if}
 		{#each card.lines as { text, look, x, y, width: length }, i (i)}
@@ -119,7 +121,11 @@
 			<text class="tally" x={width - PAD - (box.kind === 'stack' ? 10 : 0)} y="17">{box.running}/{box.wanted}</text>
 		{/if}
 		{#each card.networks as network (network.name)}
-			<g class="network" data-network={network.name} class:wrong={isWrong(network.name)} transform={translate(network)}>
+			<g
+				class={['network', { wrong: isWrong(network.name) }]}
+				data-network={network.name}
+				transform={translate(network)}
+			>
 				<rect width={network.width} height={network.height} rx="8" />
 				{#each network.lines as line, i (i)}<text x="5" y={(i + 1) * LINE - 2.5}>{line}</text>{/each}
 			</g>

@@ -50,7 +50,7 @@
 		label={sentence}
 	>
 		{#snippet item(box)}
-			{@const failure = failureAt(box)}
+			{const failure = $derived(failureAt(box))}
 			<strong>{box.name}</strong>
 			{#if failure}
 				<span class="failure">{texts.app.reason(failure)}</span>

@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { create, easeLinear } from 'd3';
 	import { untrack } from 'svelte';
+	import { fromAction } from 'svelte/attachments';
 	import type { AppViewModel } from '../../../../core/view/app/app.ts';
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
@@ -55,7 +56,7 @@
 	}
 </script>
 
-{#each requests as flight (flight.seq)}<circle class="dot" r="4" use:animate={flight} />{/each}
+{#each requests as flight (flight.seq)}<circle class="dot" r="4" {@attach fromAction(animate, () => flight)} />{/each}
 
 <style>
 	.dot {

@@ -37,8 +37,8 @@
 	});
 </script>
 
-<g class:failing={link.isFailing} data-link={link.key}>
-	<path class:idle={all === 0} d={way.d} />
+<g class={{ failing: link.isFailing }} data-link={link.key}>
+	<path class={{ idle: all === 0 }} d={way.d} />
 	<g
 		transform="{translate(way.end)} scale({way.heading} 1)"
 		data-mark="link {link.key}"

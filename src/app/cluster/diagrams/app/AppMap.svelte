@@ -88,7 +88,7 @@
 	let height = $derived(top + bottom + (above || caption.length * NOTE.line + 2) + 7);
 </script>
 
-<div class="app" use:room.observe use:motion.observe>
+<div class="app" {@attach room.observe} {@attach motion.observe}>
 	<Drawing
 		name={texts.app.name}
 		sentence={action?.after(sentence) ?? sentence}
@@ -99,9 +99,9 @@
 		{onfocus}
 		{onmenu}
 	>
-		<g aria-hidden="true" data-last-action
-			><Labels labels={actionLabel({ action: actionLine }, action?.wordings ?? [])} /></g
-		>
+		<g aria-hidden="true" data-last-action>
+			<Labels labels={actionLabel({ action: actionLine }, action?.wordings ?? [])} />
+		</g>
 		<g transform={translate({ x: 0, y: top + above })}>
 			{#each layout.stacks as { name, x, y, width, height } (name)}
 				<rect class="stack" {x} {y} {width} {height} rx="9" />

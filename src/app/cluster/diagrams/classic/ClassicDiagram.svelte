@@ -3,6 +3,7 @@
 	right and back, and lines remain where a client has used a manager, or a manager knows a node. Nodes that no manager has discovered have a dashed outline.
 -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import type { ClassicViewModel } from '../../../../core/view/classic/architecture.ts';
 	import { classicText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
@@ -50,7 +51,7 @@
 	const shortOf = (address: string): string => (size === 'phone' ? (address.split(':')[0] ?? address) : address);
 </script>
 
-<div class="classic {size}" use:space.observe use:motion.observe>
+<div class="classic {size}" {@attach space.observe} {@attach motion.observe}>
 	<Drawing
 		name={texts.name.classic}
 		{sentence}
@@ -74,7 +75,7 @@
 			/>
 		{/each}
 		{#each view.clients as name (name)}
-			{@const box = layout.clients.get(name)!}
+			{const box = $derived(layout.clients.get(name)!)}
 			<g
 				class="client"
 				data-mark={peek ? undefined : `client ${name}`}
@@ -83,19 +84,18 @@
 				aria-label="{texts.columns.client} {name}"
 			>
 				<rect class="body" x={box.x} y={box.y} width={box.width} height={box.height} rx={peek ? 11 : 6} />
-				{#if !peek}<text x={box.x + box.width / 2} y={box.y + box.height / 2 + 4.5}
-						>{firstThatFits([name], box.width - 6, 13, 'mono')}</text
-					>{/if}
+				{#if !peek}<text x={box.x + box.width / 2} y={box.y + box.height / 2 + 4.5}>
+						{firstThatFits([name], box.width - 6, 13, 'mono')}
+					</text>{/if}
 				<rect class="ring" x={box.x - 3.5} y={box.y - 3.5} width={box.width + 7} height={box.height + 7} rx="9" />
 			</g>
 		{/each}
 		{#each view.managers as manager (manager.address)}
-			{@const at = layout.managers.get(manager.address)!}
-			{@const leads = manager.isRunning && manager.role === 'primary'}
-			{@const nameSize = [13, 11].find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * layout.r - 4)}
+			{const at = $derived(layout.managers.get(manager.address)!)}
+			{const leads = $derived(manager.isRunning && manager.role === 'primary')}
+			{const nameSize = $derived([13, 11].find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * layout.r - 4))}
 			<g
-				class="manager"
-				class:stopped={!manager.isRunning}
+				class={['manager', { stopped: !manager.isRunning }]}
 				transform="translate({at.x} {at.y})"
 				data-mark={peek ? undefined : `manager ${manager.address}`}
 				data-machine={manager.machine}
@@ -103,10 +103,15 @@
 				data-role={texts.role(manager)}
 				role="graphics-symbol"
 				aria-label={texts.managerLabel(manager)}
-				use:appear={{ moves }}
+				{@attach fromAction(appear, () => ({ moves }))}
 				out:leave={{ moves }}
 			>
-				<g use:outlineChange={{ key: `${manager.isRunning} ${manager.role}`, reduced: motion.reduced }}>
+				<g
+					{@attach fromAction(outlineChange, () => ({
+						key: `${manager.isRunning} ${manager.role}`,
+						reduced: motion.reduced
+					}))}
+				>
 					<Machine
 						mark={{ shape: 'manager', leader: leads, condition: manager.isRunning ? 'up' : 'down' }}
 						r={layout.r}
@@ -114,14 +119,18 @@
 					/>
 				</g>
 				{#if !peek}
-					{#if manager.isRunning}{#if nameSize}<text class="inside" class:leads y="-2" style:font-size="{nameSize}px"
-								>{manager.machine}</text
-							>{/if}
-						<text class="inside small" class:leads y="11">{texts.role(manager)}</text>{/if}
+					{#if manager.isRunning}{#if nameSize}<text
+								class={['inside', { leads }]}
+								y="-2"
+								style:font-size="{nameSize}px"
+							>
+								{manager.machine}
+							</text>{/if}
+						<text class={['inside small', { leads }]} y="11">{texts.role(manager)}</text>{/if}
 					<text class="under" y={layout.r + 19}>{shortOf(manager.address)}</text>
-					<text class="under" y={layout.r + 33}
-						>{manager.isRunning ? manager.strategy : `${manager.machine}${texts.comma}${texts.stopped}`}</text
-					>
+					<text class="under" y={layout.r + 33}>
+						{manager.isRunning ? manager.strategy : `${manager.machine}${texts.comma}${texts.stopped}`}
+					</text>
 				{/if}
 			</g>
 		{:else}
@@ -158,7 +167,7 @@
 		{/each}
 	</Drawing>
 	{#if !peek && view.last}
-		<p class="last page-sized" class:failed={view.last.status >= 400} data-request={view.last.number}>
+		<p class={['last page-sized', { failed: view.last.status >= 400 }]} data-request={view.last.number}>
 			<span class="count">{view.last.number}</span><code>{view.last.label}</code><span>{texts.request(view.last)}</span>
 		</p>
 	{/if}

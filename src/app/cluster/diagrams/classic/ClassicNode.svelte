@@ -1,5 +1,6 @@
 <!-- @component Draws a node of standalone Swarm as a row, with its name, status, agent and containers. -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import type { ClassicNode } from '../../../../core/view/classic/architecture.ts';
 	import type { ClassicTexts } from '../../../../core/view/text/classic.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
@@ -69,39 +70,40 @@
 	data-state={node.state}
 	role="graphics-symbol"
 	aria-label={texts.nodeLabel(node)}
-	use:appear={{ moves }}
+	{@attach fromAction(appear, () => ({ moves }))}
 	out:leave={{ moves }}
-	use:outlineChange={{ key: `${node.state} ${node.condition}`, reduced }}
+	{@attach fromAction(outlineChange, () => ({ key: `${node.state} ${node.condition}`, reduced }))}
 >
 	<NodeSheet {...place} rx={peek ? 3 : 6} {look} />
-	<g transform="translate({place.x + (peek ? 12 : 20)} {peek ? middle : place.y + 15})"
-		><Machine mark={{ shape: 'worker', leader: false, condition: node.condition }} r={peek ? 6 : 8} /></g
-	>
+	<g transform="translate({place.x + (peek ? 12 : 20)} {peek ? middle : place.y + 15})">
+		<Machine mark={{ shape: 'worker', leader: false, condition: node.condition }} r={peek ? 6 : 8} />
+	</g>
 	{#if peek}
-		<text class="peek-name" x={place.x + 24} y={middle + 4}>{firstThatFits([shown], place.width - 28, 11, 'mono')}</text
-		>
+		<text class="peek-name" x={place.x + 24} y={middle + 4}>
+			{firstThatFits([shown], place.width - 28, 11, 'mono')}
+		</text>
 	{:else}
 		<text class="name" x={place.x + 36} y={place.y + 19.5}>{firstThatFits([shown], head - 42, 13, 'mono')}</text>
-		<text class="state" x={place.x + 12} y={place.y + 37}
-			>{firstThatFits([texts.nodeState(node), node.state], head - 16, 12)}</text
-		>
+		<text class="state" x={place.x + 12} y={place.y + 37}>
+			{firstThatFits([texts.nodeState(node), node.state], head - 16, 12)}
+		</text>
 		{#if isHigh}
-			<text class="address" x={place.x + 12} y={place.y + 53}
-				>{firstThatFits([node.address], head - 16, 11.5, 'mono')}</text
-			>
+			<text class="address" x={place.x + 12} y={place.y + 53}>
+				{firstThatFits([node.address], head - 16, 11.5, 'mono')}
+			</text>
 		{:else if isAddressBeside}
-			<text class="address" x={place.x + 46 + nameWidth} y={place.y + 19.5}
-				>{firstThatFits([node.address], head - nameWidth - 50, 11.5, 'mono')}</text
-			>
+			<text class="address" x={place.x + 46 + nameWidth} y={place.y + 19.5}>
+				{firstThatFits([node.address], head - nameWidth - 50, 11.5, 'mono')}
+			</text>
 		{/if}
 		{#if node.hasAgent}
 			<!-- The flag icon shows that a `swarm join` agent is registering this node's address. -->
 			<path class="agent" d="M{place.x + place.width - 18} {place.y + 16}v-10h8l-2.5 3 2.5 3h-8" />
 		{/if}
 		{#if count}
-			<text class="count" x={place.x + place.width - 22} y={place.y + 19.5}
-				>{firstThatFits([count], place.width - nameWidth - 62, 12)}</text
-			>
+			<text class="count" x={place.x + place.width - 22} y={place.y + 19.5}>
+				{firstThatFits([count], place.width - nameWidth - 62, 12)}
+			</text>
 		{/if}
 		{#each bars.shown as bar (bar.name)}
 			<g class="bar" transform="translate({place.x + head + bar.x} {middle - 13})">
@@ -114,8 +116,9 @@
 				/>
 			</g>
 		{/each}
-		{#if bars.left > 0}<text class="more" x={place.x + head + barsEnd} y={middle + 4}>{texts.more(bars.left)}</text
-			>{/if}
+		{#if bars.left > 0}<text class="more" x={place.x + head + barsEnd} y={middle + 4}>
+				{texts.more(bars.left)}
+			</text>{/if}
 	{/if}
 </g>
 

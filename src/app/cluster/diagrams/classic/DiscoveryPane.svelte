@@ -3,6 +3,7 @@
 	TTLs, the agents that write to it, and the managers that read it.
 -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../../core/view/classic/discovery.ts';
 	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
@@ -38,19 +39,20 @@
 	<Empty title={texts.empty.title} command={texts.empty.command} text={texts.empty.text} {peek} />
 {:else if peek}
 	<SmallList items={view.places} itemHeight={38} label={sentence}>
-		{#snippet item(place)}<strong>{texts.place[place.kind]}</strong><span class="summary">{texts.summary(place)}</span
-			>{/snippet}
+		{#snippet item(place)}<strong>{texts.place[place.kind]}</strong><span class="summary">
+				{texts.summary(place)}
+			</span>{/snippet}
 	</SmallList>
 {:else}
 	<div
 		class="discovery page-sized {size}"
 		role="group"
 		aria-label={all.name.discovery}
-		use:roving={{ onfocus, onmenu: () => {}, stop: true }}
+		{@attach fromAction(roving, () => ({ onfocus, onmenu: () => {}, stop: true }))}
 	>
 		<p class="visually-hidden">{sentence}</p>
 		{#each view.places as place (place.key)}
-			{@const isStatic = place.kind === 'file' || place.kind === 'nodes'}
+			{const isStatic = $derived(place.kind === 'file' || place.kind === 'nodes')}
 			<section
 				style:zoom={isLarge ? 1.4 : undefined}
 				aria-label="{texts.place[place.kind]}{all.comma}{texts.where(place)}"
@@ -65,8 +67,8 @@
 				{/each}
 				<ul class="entries">
 					{#each place.entries as entry (`${entry.key} ${entry.value}`)}
-						{@const writer = place.writers.find(({ address }) => !entry.isLock && address === entry.value)}
-						{@const by = writer && texts.registeredBy(writer.machine)}
+						{const writer = $derived(place.writers.find(({ address }) => !entry.isLock && address === entry.value))}
+						{const by = $derived(writer && texts.registeredBy(writer.machine))}
 						<li
 							data-mark="key {place.key} {nameOf(entry)}"
 							data-key={nameOf(entry)}
@@ -85,9 +87,9 @@
 							{#if by}<span class="value">{by}</span>{/if}
 							{#if entry.share !== undefined}
 								<span class="life">
-									<span class="bar" aria-hidden="true"
-										><span style:width="{Math.round(entry.share * 100)}%"></span></span
-									>
+									<span class="bar" aria-hidden="true">
+										<span style:width="{Math.round(entry.share * 100)}%"></span>
+									</span>
 									<span class="left">{texts.left(entry)}</span>
 								</span>
 							{/if}

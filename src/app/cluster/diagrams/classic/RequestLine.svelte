@@ -3,6 +3,7 @@
 	a badge with the request's number moves along the path.
 -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import { labelledHops, type HopPath } from './classic-layout.ts';
 	import { appear, draw, EASE, TIMES, translate, type Point } from '../motion.ts';
 	import { tween } from '../tween.ts';
@@ -97,8 +98,7 @@
 </script>
 
 <g
-	class="flight"
-	class:peek
+	class={['flight', { peek }]}
 	style:--req={failed ? 'var(--bad)' : undefined}
 	data-mark={peek ? undefined : `flight ${marks.flight}`}
 	data-flight={marks.flight}
@@ -122,7 +122,7 @@
 		</marker>
 	</defs>
 	{#each ways as way (way.key)}
-		<g class="way" class:reply={way.isResponse} data-hop={way.letter} use:enter={{ way }}>
+		<g class={['way', { reply: way.isResponse }]} data-hop={way.letter} {@attach fromAction(enter, () => ({ way }))}>
 			<path
 				class="line"
 				d={way.path}
@@ -140,10 +140,8 @@
 	{/each}
 	{#if last && !isPlain}
 		<g
-			class="ball"
-			class:hollow={last.isResponse}
-			class:failed
-			use:moveBadge={{ ways, moves }}
+			class={['ball', { hollow: last.isResponse, failed }]}
+			{@attach fromAction(moveBadge, () => ({ ways, moves }))}
 			transform={translate(last.badgeAt)}
 		>
 			<rect x={-reach} y={-r} width={2 * reach} height={2 * r} rx={r} />

@@ -64,11 +64,10 @@
 	/>
 {:else}
 	<div
-		class="schedule {size}"
-		class:wide={listWidth > 0}
+		class={['schedule', size, { wide: listWidth > 0 }]}
 		style:--list="{listWidth}px"
-		use:space.observe
-		use:motion.observe
+		{@attach space.observe}
+		{@attach motion.observe}
 	>
 		<div>
 			{#if !peek}
@@ -81,7 +80,7 @@
 			{/if}
 			<Drawing name={all.name.schedule} {sentence} width={layout.width} height={layout.height} {peek} {onfocus}>
 				{#each decision.filters as filter, i (filter)}
-					{@const x = layout.filters[i]!}
+					{const x = $derived(layout.filters[i]!)}
 					<rect
 						class="column"
 						x={x - layout.column / 2 + 3}
@@ -91,14 +90,15 @@
 						rx="4"
 					/>
 					{#if !peek}
-						{@const isRaised = layout.heads === 'staggered' && (decision.filters.length - i) % 2 === 1}
+						{const isRaised = $derived(layout.heads === 'staggered' && (decision.filters.length - i) % 2 === 1)}
 						<text
-							class="head"
-							class:upright={layout.heads === 'upright'}
+							class={['head', { upright: layout.heads === 'upright' }]}
 							transform={layout.heads === 'upright'
 								? `translate(${x + 4} ${layout.headY + 2}) rotate(-90)`
-								: `translate(${x} ${layout.headY - (isRaised ? 15 : 0)})`}>{filter}</text
+								: `translate(${x} ${layout.headY - (isRaised ? 15 : 0)})`}
 						>
+							{filter}
+						</text>
 					{/if}
 				{/each}
 				{#if !peek}
@@ -106,11 +106,13 @@
 					<text class="head" x={layout.node.x + layout.node.width / 2} y={layout.headY}>{texts.node}</text>
 				{/if}
 				{#if layout.request}
-					{@const box = layout.request}
+					{const box = $derived(layout.request)}
 					<g class="request">
 						<rect x={box.x} y={box.y} width={box.width} height={box.height} rx="6" />
 						{#each [...box.name, ...box.image] as line, i (i)}
-							<text class:name={i < box.name.length} x={box.x + box.width / 2} y={box.y + 19 + 15 * i}>{line}</text>
+							<text class={{ name: i < box.name.length }} x={box.x + box.width / 2} y={box.y + 19 + 15 * i}>
+								{line}
+							</text>
 						{/each}
 					</g>
 				{/if}
@@ -127,7 +129,7 @@
 					/>
 				{/each}
 			</Drawing>
-			{#if !peek}<p class="caption page-sized" class:refused={decision.chosen === ''}>
+			{#if !peek}<p class={['caption page-sized', { refused: decision.chosen === '' }]}>
 					{texts.caption(decision)}
 				</p>{/if}
 		</div>
@@ -137,11 +139,17 @@
 				<ul>
 					{#each view.last as one (one.seq)}
 						<li>
-							<button aria-pressed={one.seq === decision.seq} data-decision={one.number} onclick={() => onshow(one.seq)}
-								><span class="n">{one.number}</span><span class="what">{one.container}</span><span
-									class:refused={one.node === ''}>{one.node || texts.none}</span
-								></button
+							<button
+								aria-pressed={one.seq === decision.seq}
+								data-decision={one.number}
+								onclick={() => onshow(one.seq)}
 							>
+								<span class="n">{one.number}</span><span class="what">{one.container}</span><span
+									class={{ refused: one.node === '' }}
+								>
+									{one.node || texts.none}
+								</span>
+							</button>
 						</li>
 					{/each}
 				</ul>

@@ -3,6 +3,7 @@
 	its score, or by a cross if it was rejected.
 -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import type { DecisionRow } from '../../../../core/view/classic/schedule.ts';
 	import { number } from '../../../../core/view/text/classic.ts';
 	import type { ScheduleLayout } from './schedule-layout.ts';
@@ -41,8 +42,7 @@
 </script>
 
 <g
-	class="row"
-	class:chosen={row.isChosen}
+	class={['row', { chosen: row.isChosen }]}
 	data-mark={peek ? undefined : `row ${row.node}`}
 	data-on={row.node}
 	data-passed={row.passed}
@@ -59,34 +59,34 @@
 			{ x: layout.start, y },
 			{ x: end, y }
 		])}
-		use:draw={{ moves, ms: TIMES.max }}
+		{@attach fromAction(draw, () => ({ moves, ms: TIMES.max }))}
 	/>
 	{#if !peek}
-		<text class="premises" x={layout.start + 4} y={y - 12}
-			>{firstThatFits([premises], layout.score.x - layout.start - 8, 12)}</text
-		>
+		<text class="premises" x={layout.start + 4} y={y - 12}>
+			{firstThatFits([premises], layout.score.x - layout.start - 8, 12)}
+		</text>
 	{/if}
 	{#each filters as filter, i (filter)}
 		{#if i < row.passed}
-			<g class="passed" transform="translate({layout.filters[i]} {y})"
-				><circle {r} />{#if !peek}<path d="M-3.5.3l2.4 2.6 4.6-5.2" />{/if}</g
-			>
+			<g class="passed" transform="translate({layout.filters[i]} {y})">
+				<circle {r} />{#if !peek}<path d="M-3.5.3l2.4 2.6 4.6-5.2" />{/if}
+			</g>
 		{:else if i === row.passed}
-			<g class="stopped" transform="translate({layout.filters[i]} {y})"
-				><circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} /></g
-			>
+			<g class="stopped" transform="translate({layout.filters[i]} {y})">
+				<circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} />
+			</g>
 		{/if}
 	{/each}
 	{#if through}
 		{#if weighed && !peek}
 			<rect class="score" x={layout.score.x} y={y - 12} width={layout.score.width} height="24" rx="4" />
-			<text class="weight" x={layout.score.x + layout.score.width / 2} y={y + 4.3}
-				>{firstThatFits([`${score} · #${row.rank}`, score, `#${row.rank}`], layout.score.width - 4, 12)}</text
-			>
+			<text class="weight" x={layout.score.x + layout.score.width / 2} y={y + 4.3}>
+				{firstThatFits([`${score} · #${row.rank}`, score, `#${row.rank}`], layout.score.width - 4, 12)}
+			</text>
 		{:else if !weighed}
-			<g class="stopped" transform="translate({layout.score.x + layout.score.width / 2} {y})"
-				><circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} /></g
-			>
+			<g class="stopped" transform="translate({layout.score.x + layout.score.width / 2} {y})">
+				<circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} />
+			</g>
 		{/if}
 	{/if}
 	{#if row.isChosen}
@@ -108,17 +108,16 @@
 		/>
 	{/if}
 	<rect
-		class="node"
-		class:out={!weighed}
+		class={['node', { out: !weighed }]}
 		x={layout.node.x}
 		y={y - boxHeight / 2}
 		width={layout.node.width}
 		height={boxHeight}
 		rx={peek ? 3 : 5}
 	/>
-	<text class="name" class:small={peek} x={layout.node.x + layout.node.width / 2} y={y + 4.3}
-		>{firstThatFits([row.node], layout.node.width - 6, peek ? 11 : 12.5, 'mono')}</text
-	>
+	<text class={['name', { small: peek }]} x={layout.node.x + layout.node.width / 2} y={y + 4.3}>
+		{firstThatFits([row.node], layout.node.width - 6, peek ? 11 : 12.5, 'mono')}
+	</text>
 	<rect
 		class="ring"
 		x={layout.start - 4}

@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import { fromAction } from 'svelte/attachments';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import { roving } from './roving.ts';
 
@@ -51,7 +52,7 @@
 	aria-describedby="{uid}-sentence"
 	style:--service={service?.fill}
 	style:--soft={service?.soft}
-	use:roving={{ onfocus, onmenu, hasRows, stop: !peek }}
+	{@attach fromAction(roving, () => ({ onfocus, onmenu, hasRows, stop: !peek }))}
 >
 	<desc id="{uid}-sentence">{sentence}</desc>
 	{@render children()}

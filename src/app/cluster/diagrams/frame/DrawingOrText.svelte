@@ -20,7 +20,7 @@
 </script>
 
 {#if form === 'text'}
-	{@const text = TEXT_VIEW.current}
+	{const text = $derived(TEXT_VIEW.current)}
 	{#if text}<text.default content={withAction(textAlternative())} onfocus={onpick} />{/if}
 {:else}
 	{@render drawn(form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}

@@ -16,11 +16,11 @@
 	let machines = $derived(isAlone && !peek ? stage?.machines : undefined);
 </script>
 
-<p class="empty page-sized" class:peek class:centred={machines}>
+<p class={['empty page-sized', { peek, centred: machines }]}>
 	<strong>{title}</strong>
-	{#if !peek}<span
-			>{#if command}<code>{command}</code>{' '}{/if}{text}</span
-		>{/if}
+	{#if !peek}<span>
+			{#if command}<code>{command}</code>{' '}{/if}{text}
+		</span>{/if}
 </p>
 {@render machines?.()}
 

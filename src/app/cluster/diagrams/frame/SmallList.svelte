@@ -26,7 +26,7 @@
 	);
 </script>
 
-<ul class="page-sized" aria-label={label} use:space.observe>
+<ul class="page-sized" aria-label={label} {@attach space.observe}>
 	{#each shown as one, i (i)}<li>{@render item(one)}</li>{/each}
 	{#if shown.length < items.length}<li>+{items.length - shown.length}</li>{/if}
 </ul>

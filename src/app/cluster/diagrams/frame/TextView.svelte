@@ -15,9 +15,9 @@
 			<table>
 				<caption>{table.caption}</caption>
 				<thead>
-					<tr
-						>{#each table.head as head (head)}<th scope="col">{head}</th>{/each}</tr
-					>
+					<tr>
+						{#each table.head as head (head)}<th scope="col">{head}</th>{/each}
+					</tr>
 				</thead>
 				<tbody><TextRows rows={table.rows} {onfocus} /></tbody>
 			</table>

@@ -12,8 +12,8 @@ export class MotionState {
 		return !this.reduced && !this.hidden && this.onScreen && speed < 10;
 	}
 
-	/** Svelte action that tracks the diagram's visibility and the user's motion preference. */
-	observe = (element: Element) => {
+	/** Svelte attachment that tracks the diagram's visibility and the user's motion preference. */
+	observe = (element: Element): (() => void) => {
 		const query = matchMedia('(prefers-reduced-motion: reduce)');
 		const follow = (): void => {
 			this.reduced = query.matches;
@@ -24,12 +24,10 @@ export class MotionState {
 		document.addEventListener('visibilitychange', follow);
 		const observer = new IntersectionObserver((entries) => (this.onScreen = entries.at(-1)?.isIntersecting ?? true));
 		observer.observe(element);
-		return {
-			destroy: () => {
-				query.removeEventListener('change', follow);
-				document.removeEventListener('visibilitychange', follow);
-				observer.disconnect();
-			}
+		return () => {
+			query.removeEventListener('change', follow);
+			document.removeEventListener('visibilitychange', follow);
+			observer.disconnect();
 		};
 	};
 }

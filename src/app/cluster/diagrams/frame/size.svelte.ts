@@ -33,8 +33,8 @@ export class Size {
 		this.height = $state(height);
 	}
 
-	/** Svelte action that starts measuring the element. */
-	observe = (element: Element) => {
+	/** Svelte attachment that starts measuring the element. */
+	observe = (element: Element): (() => void) => {
 		let timer: ReturnType<typeof setTimeout> | undefined;
 		let canWait = false;
 		const measure = (): void => {
@@ -48,11 +48,9 @@ export class Size {
 		if (this.isImmediate) measure();
 		const observer = new ResizeObserver(measure);
 		observer.observe(element, { box: 'border-box' });
-		return {
-			destroy() {
-				observer.disconnect();
-				clearTimeout(timer);
-			}
+		return () => {
+			observer.disconnect();
+			clearTimeout(timer);
 		};
 	};
 }
@@ -85,7 +83,7 @@ export interface AvailableSpace {
 	readonly height: number;
 	/** True if the diagram should grow to fill the space (see `enlarger`). */
 	readonly isStage: boolean;
-	/** Svelte action that measures the width of the diagram's root element. */
+	/** Svelte attachment that measures the width of the diagram's root element. */
 	observe: Size['observe'];
 }
 

@@ -11,13 +11,14 @@
 {#each labels as { text, x, y, width, height, font, tone, ground }, i (i)}
 	{#if ground === 'plate'}<rect x={x - 2} {y} width={width + 4} {height} rx="2" />{/if}
 	<text
-		class="{tone} {font.face}"
-		class:halo={ground === 'halo'}
+		class={[tone, font.face, { halo: ground === 'halo' }]}
 		x={round(x)}
 		y={round(y + font.px * ASCENT)}
 		font-size={font.px}
-		font-weight={font.weight}>{text}</text
+		font-weight={font.weight}
 	>
+		{text}
+	</text>
 {/each}
 
 <style>

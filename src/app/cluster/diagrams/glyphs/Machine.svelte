@@ -28,12 +28,7 @@
 	let badge = $derived(Math.max(5, r * 0.22));
 </script>
 
-<g
-	class="machine {mark.condition}"
-	class:leader={mark.leader && !mark.isStranded}
-	class:candidate
-	class:small={r <= 11}
->
+<g class={['machine', mark.condition, { leader: mark.leader && !mark.isStranded, candidate, small: r <= 11 }]}>
 	{#if mark.shape === 'manager'}
 		{#if mark.leader || mark.isStranded}<polygon class="second" points={hexagon(r + (r <= 11 ? 2.8 : 6))} />{/if}
 		<path class="body" d={outline} />
@@ -41,7 +36,7 @@
 	{:else}
 		<path class="body" d={outline} />
 		{#if mark.condition === 'up'}
-			{@const { bays, lights } = serverDetails(r)}
+			{const { bays, lights } = $derived(serverDetails(r))}
 			<path class="bays" d={bays} />
 			<path class="lights" d={lights} stroke-width={Math.max(1.8, side / 7)} />
 		{/if}

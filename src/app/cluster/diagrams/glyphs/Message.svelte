@@ -13,7 +13,7 @@
 	let sign = $derived(message.reply === '-' ? '−' : message.reply);
 </script>
 
-<g class="message {message.kind}" class:reply={message.reply !== ''} class:lost>
+<g class={['message', message.kind, { reply: message.reply !== '', lost }]}>
 	<circle r={message.reply !== '' && !lost ? r - 0.6 : r} />
 	{#if lost}
 		<path d="M-3.4-3.4 3.4 3.4M3.4-3.4-3.4 3.4" />

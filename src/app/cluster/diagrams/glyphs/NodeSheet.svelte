@@ -1,6 +1,6 @@
 <!--
 	@component The background of a node, with its focus ring and change highlight. Must be a direct child of the element
-	that has `data-mark` and `use:outlineChange`.
+	that has `data-mark` and the action `outlineChange`.
 -->
 <script lang="ts">
 	import type { NodeStyle } from './node-style.ts';
@@ -64,7 +64,7 @@
 		stroke-width: 2;
 	}
 
-	:global(.changed) > .change,
+	:global([data-changed]) > .change,
 	:global(:focus-visible) > .ring {
 		display: inline;
 	}

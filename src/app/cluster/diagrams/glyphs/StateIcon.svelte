@@ -25,7 +25,7 @@
 	{#if health === 'unhealthy'}
 		<path d="M0-5.6 6 5H-6zM0-1.6v3M0 3.2v.1" />
 	{:else if health !== ''}
-		<path d={HEART} class:solid={health === 'healthy'} class="heart" />
+		<path d={HEART} class={['heart', { solid: health === 'healthy' }]} />
 	{:else if state === 'running'}
 		<circle r="5" class="solid" />
 	{:else if state in SHARE}

@@ -42,9 +42,7 @@
 </script>
 
 <g
-	class={look}
-	class:cell={!name}
-	class:quiet={isQuiet}
+	class={[look, { cell: !name, quiet: isQuiet }]}
 	style:--service={service.fill}
 	style:--soft={service.soft}
 	style:--on={service.onFill}

@@ -1,7 +1,6 @@
 <!-- @component Lets the learner choose which request or port the Ingress diagram shows, at the bottom of its panel. -->
 <script lang="ts">
 	import type { Language } from '../../../../core/locale/languages.ts';
-	import { groupBy } from '../../../../core/view/group-by.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Box } from '../layout/boxes.ts';
@@ -35,20 +34,18 @@
 		{#if last.length > 0}
 			<optgroup label={t.table.caption}>
 				{#each last as one (one.key)}
-					<option value={one.key}
-						>{one.site ? `${t.client(one)} → ${one.site}` : `${clock(one.t)} ${one.address}`}{one.failure
-							? ' ✕'
-							: ''}</option
-					>
+					<option value={one.key}>
+						{one.site ? `${t.client(one)} → ${one.site}` : `${clock(one.t)} ${one.address}`}{one.failure ? ' ✕' : ''}
+					</option>
 				{/each}
 			</optgroup>
 		{/if}
 		{#if !flight && !shownPort && view.port}<option value="" disabled>{t.port(view.port)}</option>{/if}
 		<optgroup label={t.table.ports}>
-			{#each groupBy(ports, ({ port }) => String(port)) as [port, same] (port)}
-				<option value={same[0]!.key}
-					>{port} → {same.map(({ service, target }) => `${service}:${target}`).join(', ')}</option
-				>
+			{#each Map.groupBy(ports, ({ port }) => String(port)) as [port, same] (port)}
+				<option value={same[0]!.key}>
+					{port} → {same.map(({ service, target }) => `${service}:${target}`).join(', ')}
+				</option>
 			{/each}
 		</optgroup>
 	</select>

@@ -3,7 +3,6 @@
 	routing mesh to a task.
 -->
 <script lang="ts">
-	import { groupBy } from '../../../../core/view/group-by.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
@@ -71,7 +70,7 @@
 		ingressLayout(view, { ...space.box, texts, still, age, reserved, canSend: play?.offers('request') ?? false })
 	);
 	let { flight } = $derived(layout.view);
-	let stops = $derived(groupBy(layout.stops, ({ stop }) => rowOf(layout.frame, stop.machine)?.key ?? ''));
+	let stops = $derived(Map.groupBy(layout.stops, ({ stop }) => rowOf(layout.frame, stop.machine)?.key ?? ''));
 
 	let ports = $derived(play ? layout.stops.filter(({ kind }) => kind === 'port') : []);
 	const keyOf = ({ stop }: PlacedStop): string => `port ${stop.key.replace(/^\d+ /, '')}`;
@@ -113,7 +112,7 @@
 {#if view.replicas.nodeRows.length === 0}
 	<Empty {...texts.ingress.noSwarm} />
 {:else}
-	{@const { frame, panel } = layout}
+	{const { frame, panel } = $derived(layout)}
 	<Rows
 		view="ingress"
 		sentence={ingressText(view, language).sentence}
@@ -128,12 +127,12 @@
 		{onmenu}
 	>
 		{#snippet children(control)}
-			{@const turn = turnOf(control)}
+			{const turn = $derived(turnOf(control))}
 			<Patterns id={uid} />
 			<rect class="panel" x={panel.x} y={panel.y} width={panel.width} height={panel.height} rx="6" />
 			{@render stopsIn('')}
 			{#each frame.rows as row (row.key)}
-				{@const { machine } = row.node.mark}
+				{const { machine } = $derived(row.node.mark)}
 				<g role="group" aria-label={machine}>
 					<Row
 						{row}
@@ -153,15 +152,14 @@
 			<g class="drawn" aria-hidden="true">
 				{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
 				{#if layout.overlay}
-					{@const { x, y, width, height } = layout.overlay}
+					{const { x, y, width, height } = $derived(layout.overlay)}
 					<rect class="overlay" {x} {y} {width} {height} rx="8" />
 				{/if}
 				{#each layout.direct as { d, order }, i (i)}<path class="direct" {d} stroke={serviceStyle(order).fill} />{/each}
 				{#each layout.traffic as { d, width, end, hasFailed, isEarlier }, i (i)}
-					<path class="traffic" class:failed={hasFailed} class:earlier={isEarlier} {d} stroke-width={width} />
+					<path class={['traffic', { failed: hasFailed, earlier: isEarlier }]} {d} stroke-width={width} />
 					{#if hasFailed}<path class="cross" d="M{end.x - 4} {end.y - 4}l8 8m0-8l-8 8" />{:else}<path
-							class="arrow"
-							class:earlier={isEarlier}
+							class={['arrow', { earlier: isEarlier }]}
 							d="M{end.x + 2} {end.y}l-7-3.5v7z"
 						/>{/if}
 				{/each}
@@ -178,7 +176,7 @@
 		{/snippet}
 		{#snippet overlay()}
 			{#if play && dialled}
-				{@const at = { ...panel, y: panel.y + panel.height - reserved, height: DIAL.height - 3 }}
+				{const at = $derived({ ...panel, y: panel.y + panel.height - reserved, height: DIAL.height - 3 })}
 				<VisitorsDial port={dialled} {play} {at} width={frame.width} zoom={space.box.zoom} {texts} />
 			{/if}
 			{#if hasChoice && onshow}<IngressChoice {view} {language} {panel} zoom={space.box.zoom} {onshow} />{/if}

@@ -7,7 +7,7 @@
 	let { gate, labels, x, y, width, height } = $derived(place);
 </script>
 
-<g class:blocks={gate.action !== 'pass'} class:bar={labels.length === 0} data-gate={gate.action}>
+<g class={{ blocks: gate.action !== 'pass', bar: labels.length === 0 }} data-gate={gate.action}>
 	<rect {x} {y} {width} {height} rx={Math.min(4, width / 4)} />
 	<Labels {labels} />
 </g>

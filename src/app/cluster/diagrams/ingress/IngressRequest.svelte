@@ -67,16 +67,20 @@
 </script>
 
 <g
-	class="flight"
-	class:past={flight.isPast}
-	class:failed={hops.some(({ hasFailed }) => hasFailed)}
-	class:waiting={flight.isWaiting}
-	class:exposed={flight.isExposed}
+	class={[
+		'flight',
+		{
+			past: flight.isPast,
+			failed: hops.some(({ hasFailed }) => hasFailed),
+			waiting: flight.isWaiting,
+			exposed: flight.isExposed
+		}
+	]}
 	bind:this={root}
 >
 	{#each hops as { d, end, endsAt, hasFailed, hasWall }, i (i)}
 		{#if flight.isKept}<path class="pipe" {d} />{/if}
-		<path class="there" class:stressed={i === stressed} {d} data-hop={i + 1} />
+		<path class={['there', { stressed: i === stressed }]} {d} data-hop={i + 1} />
 		<g transform={translate(end)}>
 			{#if hasFailed}
 				{#if hasWall}<path class="wall" d="M-15 0h30" />{/if}
@@ -87,7 +91,7 @@
 			{/if}
 		</g>
 	{/each}
-	{#if dot}<circle class="dot" class:reply={dot.isReply} cx={dot.x} cy={dot.y} r="5" />{/if}
+	{#if dot}<circle class={['dot', { reply: dot.isReply }]} cx={dot.x} cy={dot.y} r="5" />{/if}
 </g>
 
 <style>

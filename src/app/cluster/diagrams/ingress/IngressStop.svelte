@@ -38,12 +38,17 @@
 </script>
 
 <g
-	class="stop {kind}"
-	class:absent={isAbsent}
-	class:unpublished={doubt === 'unpublished'}
-	class:closed={isAbsent && !doubt}
-	class:blocked={isBlocked}
-	class:dimmed={place.isDimmed}
+	class={[
+		'stop',
+		kind,
+		{
+			absent: isAbsent,
+			unpublished: doubt === 'unpublished',
+			closed: isAbsent && !doubt,
+			blocked: isBlocked,
+			dimmed: place.isDimmed
+		}
+	]}
 	transform={translate(place)}
 	data-mark={task ? `task ${task.id}` : kind === 'client' && stop.isChosen ? 'flight' : undefined}
 	data-task={task?.id}
@@ -58,7 +63,7 @@
 		<rect class="chosen" x="-1.5" y="-1.5" width={width + 3} height={height + 3} rx="5" />
 	{/if}
 	{#if kind === 'tasks'}
-		{@const look = task ? taskStyle(task) : isAbsent ? 'ghost' : 'plain'}
+		{const look = $derived(task ? taskStyle(task) : isAbsent ? 'ghost' : 'plain')}
 		<TaskBox
 			{width}
 			{height}

@@ -1,6 +1,5 @@
 // Lays out a request's stages as columns across the machines' rows: its client, a port, and the tasks behind it.
 import { max, sum } from 'd3';
-import { groupBy } from '../../../../core/view/group-by.ts';
 import type { FirewallGate } from '../../../../core/view/ingress/access.ts';
 import type { IngressStage, IngressViewModel, Stop } from '../../../../core/view/ingress/ingress.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
@@ -128,7 +127,7 @@ export function planColumns(
 	const targets = new Set(view.traffic.map(({ to }) => to));
 	const rank = ({ key, isChosen }: Stop): number => (isChosen ? 0 : targets.has(key) ? 1 : 2);
 	const grouped = view.stages.map(({ stops }) =>
-		[...groupBy(stops, ({ machine }) => machine)].flatMap(([machine, own]): [FrameRow, Stop[]][] => {
+		[...Map.groupBy(stops, ({ machine }) => machine)].flatMap(([machine, own]): [FrameRow, Stop[]][] => {
 			const row = rowOf(frame, machine);
 			return row ? [[row, own.length > lines ? own.toSorted((a, b) => rank(a) - rank(b)) : own]] : [];
 		})

@@ -1,5 +1,4 @@
 // Lays out the Ingress diagram's panel: the request, a client outside the cluster, the outcome, and the published ports.
-import { groupBy } from '../../../../core/view/group-by.ts';
 import { isBlocked } from '../../../../core/view/ingress/access.ts';
 import type { IngressRequest, IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 import { firewallKeys } from '../../../../languages/narration/ingress-text.ts';
@@ -88,7 +87,7 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 			}))
 		)
 	}));
-	const groups = [...groupBy(rules, ({ notes }) => notes.map(({ text }) => text).join()).values()]
+	const groups = [...Map.groupBy(rules, ({ notes }) => notes.map(({ text }) => text).join()).values()]
 		.filter(([first]) => first!.notes.length > 0)
 		.map((same) => [code(same.map(({ machine }) => machine).join(' ')), ...same[0]!.notes]);
 	// Hints send the learner to a blocked port, so it comes before the details of the outcome, unless that names it.

@@ -16,9 +16,7 @@
 </script>
 
 <g
-	class="arrow {message.kind}"
-	class:answer={message.reply !== ''}
-	class:missed
+	class={['arrow', message.kind, { answer: message.reply !== '', missed }]}
 	data-mark={peek ? undefined : `message ${message.id}`}
 	data-seq={message.seq}
 	data-fate={message.fate}

@@ -29,13 +29,13 @@
 
 <div class="filters page-sized" role="group" aria-label={texts.show}>
 	{#each MESSAGE_TOPICS as topic (topic)}
-		<button aria-pressed={filter.topics.has(topic)} onclick={() => toggle(topic)}
-			>{@render glyph(KIND[topic], '')}{texts.topics[topic]}</button
-		>
+		<button aria-pressed={filter.topics.has(topic)} onclick={() => toggle(topic)}>
+			{@render glyph(KIND[topic], '')}{texts.topics[topic]}
+		</button>
 	{/each}
-	<button aria-pressed={filter.answers} onclick={() => onchange({ ...filter, answers: !filter.answers })}
-		>{@render glyph('H', '+')}{texts.answers}</button
-	>
+	<button aria-pressed={filter.answers} onclick={() => onchange({ ...filter, answers: !filter.answers })}>
+		{@render glyph('H', '+')}{texts.answers}
+	</button>
 	<select
 		aria-label={texts.machine}
 		value={filter.machine}

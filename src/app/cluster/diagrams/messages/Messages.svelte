@@ -25,7 +25,7 @@
 {#if isSmall}
 	<MessagesDiagram {view} {language} size="peek" onfocus={onpick} {onmenu} />
 {:else}
-	<div class="messages" class:text={form === 'text'}>
+	<div class={['messages', { text: form === 'text' }]}>
 		{#if view.machines.length > 0}
 			<MessageFilters
 				{filter}

@@ -5,6 +5,7 @@
 -->
 <script lang="ts">
 	import { onDestroy, onMount, tick, untrack } from 'svelte';
+	import { fromAction } from 'svelte/attachments';
 	import { exactClock, describeRecent, describeMessage } from '../../../../languages/narration/messages-text.ts';
 	import { isUndelivered, type MessagesViewModel } from '../../../../core/view/raft/messages.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
@@ -176,12 +177,12 @@
 	}
 
 	/**
-	 * Svelte action for zooming with Ctrl+wheel. The listener isn't passive, because it must stop the browser from
+	 * Svelte attachment for zooming with Ctrl+wheel. The listener isn't passive, because it must stop the browser from
 	 * zooming the whole page.
 	 */
-	function zooms(element: HTMLElement) {
+	function zooms(element: HTMLElement): () => void {
 		element.addEventListener('wheel', wheel, { passive: false });
-		return { destroy: () => element.removeEventListener('wheel', wheel) };
+		return () => element.removeEventListener('wheel', wheel);
 	}
 
 	/**
@@ -258,13 +259,13 @@
 			{#each scale.gaps as gap (gap.y)}
 				{#if isVisible(gap.y, gap.y + gap.height)}
 					<rect class="gap" x="0" y={gap.y + 6} {width} height={gap.height - 12} />
-					{#if !peek}<text class="later" x="8" y={gap.y + gap.height / 2 + 4}
-							>{texts.later(texts.duration(gap.ms))}</text
-						>{/if}
+					{#if !peek}<text class="later" x="8" y={gap.y + gap.height / 2 + 4}>
+							{texts.later(texts.duration(gap.ms))}
+						</text>{/if}
 				{/if}
 			{/each}
 			{#each view.machines as machine (machine.name)}
-				{@const x = xOf(machine.name)}
+				{const x = $derived(xOf(machine.name))}
 				{#each linesOf(machine) as { key, state, y1, y2 } (key)}
 					<path class={state} d="M{x} {y1.toFixed(1)}V{y2.toFixed(1)}" />
 				{/each}
@@ -278,7 +279,7 @@
 			{#each terms as { text, x, y }, i (i)}<text class="term" {x} y={y + 10}>{text}</text>{/each}
 			<g class="letters" aria-hidden="true">
 				{#each shown as { letter, message } (message.id)}
-					{@const missed = isUndelivered(message)}
+					{const missed = $derived(isUndelivered(message))}
 					{#if letter && (missed || !peek)}
 						<g transform={translate(letter)}><Message {message} lost={missed} r={peek ? 6 : 9.5} /></g>
 					{/if}
@@ -291,15 +292,15 @@
 {#if view.machines.length === 0}
 	<Empty title={texts.noSwarm.title} command="docker swarm init" text={texts.noSwarm.text} {peek} />
 {:else if peek}
-	<div class="small" use:space.observe>{@render picture()}</div>
+	<div class="small" {@attach space.observe}>{@render picture()}</div>
 {:else}
+	<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the focusable marks inside) -->
 	<div
-		class="picture"
-		class:filled={view.messages.length > 0 && scale.height > 130}
+		class={['picture', { filled: view.messages.length > 0 && scale.height > 130 }]}
 		role="group"
 		aria-label={texts.name}
 		aria-describedby="{uid}-sentence {uid}-keys"
-		use:roving={{ onfocus: pick, onmenu, stop: true }}
+		{@attach fromAction(roving, () => ({ onfocus: pick, onmenu, stop: true }))}
 		onkeydowncapture={keys}
 		onfocusin={focusin}
 		onfocusout={focusout}
@@ -321,42 +322,47 @@
 			{/each}
 		</div>
 		{#if view.messages.length === 0}
-			{@const said =
-				view.filtered > 0 ? { title: texts.filtered.title, text: texts.filtered.text(view.filtered) } : texts.none}
+			{const said = $derived(
+				view.filtered > 0 ? { title: texts.filtered.title, text: texts.filtered.text(view.filtered) } : texts.none
+			)}
 			<Empty title={said.title} text={said.text} isAlone={false} />
 		{/if}
 		<div class="over" style:--all="{view.messages.length > 0 ? scale.height : 0}px">
-			<div class="scroller" bind:this={scroller} use:space.observe onscroll={scrolled} use:zooms>
+			<div class="scroller" bind:this={scroller} {@attach space.observe} onscroll={scrolled} {@attach zooms}>
 				{#if view.messages.length > 0}{@render picture()}{/if}
 			</div>
 			{#if !follows && view.messages.length > 0}
-				<button class="button small latest page-sized" onclick={toLatest}
-					><Icon name="chevron-down" size={14} />{texts.latest}</button
-				>
+				<button class="button small latest page-sized" onclick={toLatest}>
+					<Icon name="chevron-down" size={14} />{texts.latest}
+				</button>
 			{/if}
 		</div>
 	</div>
-	<div class="foot page-sized" class:phone={size === 'phone'}>
-		<p class:legend={!pickedArrow}>{pickedArrow ? describeArrow(pickedArrow) : texts.legend}</p>
+	<div class={['foot page-sized', { phone: size === 'phone' }]}>
+		<p class={{ legend: !pickedArrow }}>{pickedArrow ? describeArrow(pickedArrow) : texts.legend}</p>
 		<div class="zoom" role="group" aria-label={texts.scale(texts.duration(bar.ms))}>
-			<svg width="8" height={bar.height + 2} aria-hidden="true"
-				><path d="M0 1H8M4 1V{bar.height + 1}M0 {bar.height + 1}H8" /></svg
-			>
+			<svg width="8" height={bar.height + 2} aria-hidden="true">
+				<path d="M0 1H8M4 1V{bar.height + 1}M0 {bar.height + 1}H8" />
+			</svg>
 			<span aria-hidden="true">{texts.duration(bar.ms)}</span>
 			<button
 				class="icon-button"
 				aria-label={texts.zoomOut}
 				title="{texts.zoomOut} (−)"
 				disabled={zoom === 0}
-				onclick={() => zoomBy(-1)}>−</button
+				onclick={() => zoomBy(-1)}
 			>
+				−
+			</button>
 			<button
 				class="icon-button"
 				aria-label={texts.zoomIn}
 				title="{texts.zoomIn} (+)"
 				disabled={zoom === ZOOMS.length - 1}
-				onclick={() => zoomBy(1)}>+</button
+				onclick={() => zoomBy(1)}
 			>
+				+
+			</button>
 		</div>
 	</div>
 {/if}

@@ -29,10 +29,8 @@
 </script>
 
 <div
-	class="attached cell"
-	class:subject={isSubject}
+	class={['attached cell', { subject: isSubject, idle: !member.isRunning }]}
 	aria-current={isSubject || undefined}
-	class:idle={!member.isRunning}
 	style:--service={member.task ? serviceStyle(member.task.order).fill : 'var(--panel)'}
 	data-mark="task {member.id}"
 	data-seq={member.seq}
@@ -48,8 +46,9 @@
 	</p>
 	{#each connections as { network, address, card }, i (i)}
 		<p class="address" style:line-height="{WIRING.address}px" data-address={address} data-of={network}>
-			<span class:found={found.includes(address)}>{address}</span>{#if card && hasCards}<small>{card}</small
-				>{/if}{#if isNamed}<small>{network}</small>{/if}
+			<span class={{ found: found.includes(address) }}>{address}</span>{#if card && hasCards}<small>
+					{card}
+				</small>{/if}{#if isNamed}<small>{network}</small>{/if}
 		</p>
 	{/each}
 </div>

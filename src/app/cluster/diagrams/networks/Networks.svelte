@@ -28,7 +28,7 @@
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => networksText(view, language)}>
 	{#snippet drawn(size)}
 		{#if size !== 'peek' && visitors.length > 0}
-			<div use:space.observe>
+			<div {@attach space.observe}>
 				<Visitors view={{ visitors }} space={space.width} texts={CLUSTER_TEXTS[language]} onfocus={onpick} {onmenu} />
 			</div>
 		{/if}

@@ -4,6 +4,7 @@
 	bridge network has one on each node. The networks' services are listed below.
 -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import type { NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
 	import { letterOf } from '../../../../core/view/text/networks.ts';
 	import { attachedTo, networksText, optionsOf } from '../../../../languages/narration/networks-text.ts';
@@ -92,12 +93,11 @@
 			{/each}
 		</div>
 		{#each nodes as node, i (node.key)}
-			{@const { key, mark, more } = node}
-			{@const side = lineOf(view, mark.machine)}
+			{const { key, mark, more } = $derived(node)}
+			{const side = $derived(lineOf(view, mark.machine))}
 			<div class="sheet" style:grid-column={i + 2}></div>
 			<div
-				class="node cell"
-				class:far={mark.state === 'down' || isUnnoticed(mark)}
+				class={['node cell', { far: mark.state === 'down' || isUnnoticed(mark) }]}
 				style:grid-column={i + 2}
 				data-mark="node {key}"
 				data-machine={mark.machine}
@@ -123,9 +123,9 @@
 	{#each used.slice(0, MAX_ROWS) as { key, mark, members, more } (key)}
 		<div class="row" role="group" aria-label={mark.machine}>
 			<p class="name">
-				<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span
-						>{texts.side(letterOf(lineOf(view, mark.machine)))}</span
-					>{/if}
+				<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span>
+						{texts.side(letterOf(lineOf(view, mark.machine)))}
+					</span>{/if}
 			</p>
 			<div>
 				{#each members as member (member.id)}{@render box(member)}{/each}
@@ -145,7 +145,7 @@
 			<span class="connected">{texts.connected(attachedTo(network).filter(({ isRunning }) => isRunning).length)}</span>
 			<div class="nodes" aria-hidden="true">
 				{#each view.nodes as { key } (key)}
-					<i class:uses={(network.attached[key] ?? []).some(({ isRunning }) => isRunning)}></i>
+					<i class={{ uses: (network.attached[key] ?? []).some(({ isRunning }) => isRunning) }}></i>
 				{/each}
 			</div>
 		{/snippet}
@@ -158,7 +158,7 @@
 			role="group"
 			aria-label={texts.name}
 			aria-describedby="{uid}-sentence"
-			use:roving={{ onfocus, onmenu, stop: true }}
+			{@attach fromAction(roving, () => ({ onfocus, onmenu, stop: true }))}
 		>
 			<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
 			{#if view.isOld}<p class="notice">{CLUSTER_TEXTS[language].replicas.old}</p>{/if}
@@ -181,17 +181,17 @@
 							aria-label={texts.service(service, network.isIngress)}
 						>
 							<strong>{service.name}</strong>
-							{#if service.vip}<span
-									>{texts.vip}
-									<code class:found={view.lookup?.addresses.includes(service.vip)}>{service.vip}</code></span
-								>{:else}<span>{texts.noVip}</span>{/if}
+							{#if service.vip}<span>
+									{texts.vip}
+									<code class={{ found: view.lookup?.addresses.includes(service.vip) }}>{service.vip}</code>
+								</span>{:else}<span>{texts.noVip}</span>{/if}
 							{#if network.isIngress}
 								<span>{texts.noDns}</span>
 							{:else}
-								<span
-									>{texts.dns}
-									{#each service.names as name, i (i)}{i > 0 ? texts.comma : ''}<code>{name}</code>{/each}</span
-								>
+								<span>
+									{texts.dns}
+									{#each service.names as name, i (i)}{i > 0 ? texts.comma : ''}<code>{name}</code>{/each}
+								</span>
 								{#if !service.isRunning}<span>{texts.unknown}</span>{/if}
 							{/if}
 						</p>

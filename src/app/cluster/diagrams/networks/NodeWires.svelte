@@ -33,7 +33,7 @@
 <div class="wires" style:--row="{WIRING.wire}px" aria-hidden="true">
 	{#each networks as network, i (i)}
 		{#if network.isListed}
-			{@const presence = presenceOf(network, node)}
+			{const presence = $derived(presenceOf(network, node))}
 			{#each { length: sides }, line (line)}
 				<div>
 					<span class="wire {line === side ? presence : 'passing'}"></span>
@@ -48,14 +48,14 @@
 	{/each}
 	{#each drops as { network, last, isLive, x } (network)}
 		{#if last >= 0}<i class="drop" style:left="{x}px" style:top="{wireY(network)}px"></i>{/if}
-		<i class="stop" class:off={!isLive} style:left="{x}px" style:top="{wireY(network)}px"></i>
+		<i class={['stop', { off: !isLive }]} style:left="{x}px" style:top="{wireY(network)}px"></i>
 	{/each}
 </div>
 {#each wiring.members as member, m (member.id)}
 	<div class="member" style:padding-left="{indent}px">
 		{#each drops as { network, last, x } (network)}
-			{@const index = member.connections.findIndex((one) => one.network === network)}
-			{@const bottom = `${FOOT + (member.connections.length - index - 0.5) * WIRING.address}px`}
+			{const index = $derived(member.connections.findIndex((one) => one.network === network))}
+			{const bottom = $derived(`${FOOT + (member.connections.length - index - 0.5) * WIRING.address}px`)}
 			{#if m <= last}<i class="drop" style:left="{x}px" style:bottom={m === last ? bottom : undefined}></i>{/if}
 			{#if index >= 0}<i class="branch" style:left="{x}px" style:width="{indent - x}px" style:bottom></i>{/if}
 		{/each}

@@ -50,9 +50,9 @@
 </script>
 
 {#each controls as control (control.key)}
-	{@const { key, move, owners, isAtRest, x, y, width, height } = control}
-	{@const isPointed = pointed.control === key}
-	{@const icon = iconOf(move)}
+	{const { key, move, owners, isAtRest, x, y, width, height } = $derived(control)}
+	{const isPointed = $derived(pointed.control === key)}
+	{const icon = $derived(iconOf(move))}
 	{#if isPointed && !pointed.ran && move.kind === 'split'}<path
 			class="line"
 			d="M{frame.headings.x - 8} {y + height / 2}H{x}"
@@ -61,9 +61,9 @@
 		class={[
 			'control recedes',
 			move.kind,
-			{ shown: isAtRest || isPointed || owners.includes(pointed.owner), pointed: isPointed }
+			{ shown: isAtRest || isPointed || owners.includes(pointed.owner), pointed: isPointed },
+			{ repair: move.kind === 'heal' || (move.kind === 'power' && move.turnsOn) }
 		]}
-		class:repair={move.kind === 'heal' || (move.kind === 'power' && move.turnsOn)}
 		transform={translate({ x, y })}
 		data-mark="control {key}"
 		data-control={key}

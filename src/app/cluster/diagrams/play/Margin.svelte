@@ -82,15 +82,14 @@
 	{/if}
 {/each}
 {#each margin.replicas.size > 0 ? tasks : [] as { name, x, y, width, height }, i (i)}
-	{@const index = margin.replicas.get(name)}
+	{const index = $derived(margin.replicas.get(name))}
 	{#if index !== undefined}
 		{@render choice(index, name, name, { x: x - 2, y: y - 2, width: width + 4, height: height + 4 }, true)}
 	{/if}
 {/each}
 {#each layout.shapes as { shape, isFilled, cells, labels, ...box }, i (i)}
 	<g
-		class="shape"
-		class:filled={isFilled}
+		class={['shape', { filled: isFilled }]}
 		data-mark="goal {i}"
 		data-filled={isFilled}
 		role="graphics-symbol"
@@ -98,7 +97,7 @@
 	>
 		<rect class="goal" {...box} rx={box.height / 2} />
 		{@render sign(isFilled ? ICONS.check : ICONS.flag, box)}
-		{#each cells as cell, j (j)}<circle class:full={cell.isFilled} cx={cell.x} cy={cell.y} r={CELL / 2} />{/each}
+		{#each cells as cell, j (j)}<circle class={{ full: cell.isFilled }} cx={cell.x} cy={cell.y} r={CELL / 2} />{/each}
 		<Labels {labels} />
 	</g>
 {/each}

@@ -3,6 +3,7 @@
 	other.
 -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import Labels from '../glyphs/Labels.svelte';
 	import { straight } from '../layout/paths.ts';
 	import { appear, draw, TIMES, translate } from '../motion.ts';
@@ -25,15 +26,20 @@
 
 <g class="exchange" aria-hidden="true">
 	{#each exchange.ways as way (way.key)}
-		{@const { look, to, from } = way.message}
-		{@const delay = Math.max(0, to.column - 1) * pace}
+		{const { look, to, from } = $derived(way.message)}
+		{const delay = $derived(Math.max(0, to.column - 1) * pace)}
 		<g class={look} data-message="{from.machine} {to.machine} {look}">
 			{#if look === 'lost'}
-				<path class="way" d={straight(way.points)} use:appear={{ moves, delay }} />
+				<path class="way" d={straight(way.points)} {@attach fromAction(appear, () => ({ moves, delay }))} />
 			{:else}
-				<path class="way" d={straight(way.points)} pathLength="1" use:draw={{ moves, delay }} />
+				<path
+					class="way"
+					d={straight(way.points)}
+					pathLength="1"
+					{@attach fromAction(draw, () => ({ moves, delay }))}
+				/>
 			{/if}
-			<g use:appear={{ moves, delay: delay + TIMES.hop / 2 }}>
+			<g {@attach fromAction(appear, () => ({ moves, delay: delay + TIMES.hop / 2 }))}>
 				<path
 					class="end"
 					transform="{translate(way.points.at(-1)!)} rotate({headingOf(way)})"
@@ -43,7 +49,7 @@
 		</g>
 	{/each}
 	{#each exchange.bubbles as { key, look, column, label, x, y, width, height } (key)}
-		<g class={look} data-bubble={key} use:appear={{ moves, delay: column * pace }}>
+		<g class={look} data-bubble={key} {@attach fromAction(appear, () => ({ moves, delay: column * pace }))}>
 			<rect {x} {y} {width} {height} rx={height / 2} />
 			<Labels labels={[label]} />
 		</g>

@@ -9,8 +9,7 @@
 </script>
 
 <g
-	class:cut={isCut}
-	class:slow={!isCut}
+	class={{ cut: isCut, slow: !isCut }}
 	data-link="{a} {b}"
 	data-mark="link {a} {b}"
 	data-machine={a}

@@ -8,12 +8,12 @@
 	let { panel, isLed }: { panel: QuorumPanel; isLed: boolean } = $props();
 </script>
 
-<g class="gauge" class:led={isLed} aria-hidden="true">
+<g class={['gauge', { led: isLed }]} aria-hidden="true">
 	<rect x={panel.x} y={panel.y} width={panel.width} height={panel.height} rx="6" />
 	<Labels labels={panel.labels} />
 	{#each panel.managers as manager (manager.mark.machine)}
 		<polygon
-			class:reachable={manager.isReachable}
+			class={{ reachable: manager.isReachable }}
 			transform={translate(manager)}
 			points={hexagon(7)}
 			data-reachable={manager.isReachable}

@@ -116,8 +116,8 @@
 	>
 		<QuorumPanel panel={layout.panel} isLed={view.quorum.hasLeader && !isStranded(view) && view.managers.length > 0} />
 		{#each layout.frame.rows as row (row.key)}
-			{@const manager = managerIn(row)}
-			{@const { machine, isFormer, seq } = row.node.mark}
+			{const manager = $derived(managerIn(row))}
+			{const { machine, isFormer, seq } = $derived(row.node.mark)}
 			<Row
 				{row}
 				head={layout.frame.head}
@@ -139,7 +139,7 @@
 			/>{/each}
 		<Timers timers={layout.timers} now={barNow} moves={moves && playing && !still} />
 		{#each layout.exchanges as exchange (exchange.script.key)}
-			{@const isFresh = playing && now - (exchange.script.at ?? -Infinity) < FRESH_MS}
+			{const isFresh = $derived(playing && now - (exchange.script.at ?? -Infinity) < FRESH_MS)}
 			<Exchange
 				{exchange}
 				moves={still ? moves : isFresh && space.motion.canAnimate(speed)}

@@ -3,6 +3,7 @@
 	overwritten ones are struck through. The latest change's entry has a thick outline.
 -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import type { RaftLog } from '../../../../core/view/raft/raft.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Labels from '../glyphs/Labels.svelte';
@@ -48,8 +49,7 @@
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <g
-	class="log"
-	class:scrolls
+	class={['log', { scrolls }]}
 	onwheel={gestures.wheel}
 	onpointerdown={gestures.down}
 	onpointermove={gestures.move}
@@ -60,13 +60,12 @@
 	<g aria-hidden="true"><Labels labels={layout.labels} /></g>
 	{#each layout.entries as { machine, entry, seq, isNew, labels, ...box } (`${machine} ${entry.index} ${entry.term} ${entry.state === 'overwritten'}`)}
 		<g
-			class={entry.state}
-			class:new={isNew}
+			class={[entry.state, { new: isNew }]}
 			data-mark="entry {machine} {entry.index} {entry.state}"
 			data-seq={seq}
 			role="graphics-symbol"
 			aria-label={texts.raft.cell(machine, entry.index, entry.term, entry.label, entry.state)}
-			use:appear={{ moves }}
+			{@attach fromAction(appear, () => ({ moves }))}
 		>
 			<rect class="cell" {...box} rx="3" />
 			<Labels {labels} />
@@ -75,14 +74,13 @@
 		</g>
 	{/each}
 	{#each layout.commits as commit (commit.machine)}
-		<g transform={translate(commit)} use:glide={{ x: commit.x, y: commit.y, moves }}>
+		<g transform={translate(commit)} {@attach fromAction(glide, () => ({ x: commit.x, y: commit.y, moves }))}>
 			<rect class="commit" x="-1.5" width="3" height={commit.height} />
 		</g>
 	{/each}
 	{#each scrolls && headings.height > 0 ? buttons : [] as { way, name, text, x: left, isOff } (name)}
 		<g
-			class="scroll"
-			class:off={isOff}
+			class={['scroll', { off: isOff }]}
 			transform="translate({left} {headings.y})"
 			data-mark="log {name}"
 			role="button"

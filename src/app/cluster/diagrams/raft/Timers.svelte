@@ -1,5 +1,6 @@
 <!-- @component Draws the election timers as bars that run out, and each heartbeat as a dot that refills one. -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import Labels from '../glyphs/Labels.svelte';
 	import { straight } from '../layout/paths.ts';
 	import { round } from '../motion.ts';
@@ -11,7 +12,7 @@
 
 <g aria-hidden="true">
 	{#each timers.bars as { machine, x, y, width, height, endsAt, ms, beat } (machine)}
-		<g class:silent={!beat} data-timer={machine}>
+		<g class={{ silent: !beat }} data-timer={machine}>
 			{#if beat}<path d={straight(beat)} />{/if}
 			<rect class="track" {x} {y} {width} {height} rx={height / 2} />
 			<rect
@@ -23,7 +24,13 @@
 				rx={height / 2}
 			/>
 			{#if beat && moves}
-				{#key endsAt}<circle class="beat" cx={x} cy={y + height / 2} r="3.5" use:travel={() => beat} />{/key}
+				{#key endsAt}<circle
+						class="beat"
+						cx={x}
+						cy={y + height / 2}
+						r="3.5"
+						{@attach fromAction(travel, () => beat)}
+					/>{/key}
 			{/if}
 		</g>
 	{/each}

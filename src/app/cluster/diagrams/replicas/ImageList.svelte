@@ -29,7 +29,7 @@
 	{#each chips as { key, icon, label, labels, ...box } (key)}
 		<g class="chip" transform={translate(box)} data-mark="image {key}" role="graphics-symbol" aria-label={label}>
 			<rect width={box.width} height={box.height} rx="8.5" />
-			<path class:bad={icon === 'no key'} d={ICONS[icon]} />
+			<path class={{ bad: icon === 'no key' }} d={ICONS[icon]} />
 			<Labels {labels} />
 		</g>
 	{/each}

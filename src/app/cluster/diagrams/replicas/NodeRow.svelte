@@ -35,11 +35,11 @@
 <g>
 	<Row {row} {head} subtitles={scene.subtitles} {label} emphasis={scene.emphasis} {moves} {reduced}>
 		{#if meter}
-			{@const isLarge = meter.height >= LARGE_METER}
+			{const isLarge = $derived(meter.height >= LARGE_METER)}
 			<g transform={translate(meter)} data-meter>
 				<rect class="trough" width={meter.width} height={meter.height} />
 				{#each meter.parts as { x, width, order }, i (i)}
-					{@const { fill, soft, pattern } = mark.condition === 'up' ? serviceStyle(order) : IDLE}
+					{const { fill, soft, pattern } = $derived(mark.condition === 'up' ? serviceStyle(order) : IDLE)}
 					{#if isLarge}
 						<rect {x} {width} height={meter.height} style:fill={soft} style:stroke={fill} />
 					{:else}
@@ -49,8 +49,7 @@
 				{/each}
 				<rect class="edge" width={meter.width} height={meter.height} />
 				{#if meter.lacking}<rect
-						class="lacking"
-						class:large={isLarge}
+						class={['lacking', { large: isLarge }]}
 						x={meter.lacking.x}
 						y="-2"
 						width={meter.lacking.width}
@@ -81,8 +80,10 @@
 				transform="translate({Math.min(CYLINDER, box.width) / 2} {box.height / 2}) scale({Math.min(
 					1,
 					box.height / 16
-				)})"><Cylinder {volume} /></g
+				)})"
 			>
+				<Cylinder {volume} />
+			</g>
 			<Labels {labels} />
 			<rect class="ring" x="-1" y="-1" width={box.width + 2} height={box.height + 2} rx="5" />
 		</g>

@@ -3,7 +3,6 @@
 	visitors have a line below.
 -->
 <script lang="ts">
-	import { groupBy } from '../../../../core/view/group-by.ts';
 	import type { Moment } from '../../../../core/view/moments/story.ts';
 	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { isAside, NO_SUBJECT, type Subject } from '../../../../core/view/subject.ts';
@@ -148,7 +147,7 @@
 		TASKS_PER_FRAME,
 		(a, b) => a.group === b.group && looksSame(a, b)
 	);
-	let groups = $derived(groupBy([...tasks.current.values()], ({ group }) => group));
+	let groups = $derived(Map.groupBy([...tasks.current.values()], ({ group }) => group));
 
 	// `isFew` and `moves` aren't derived, because Svelte would check every task whenever one of their inputs changes.
 	let isFew = $state(tasks.current.size <= MAX_ANIMATED);
@@ -208,7 +207,7 @@
 		{#each [...layout.rows, undefined] as row (row?.key ?? '')}
 			<g role="group" aria-label={row?.scene.node.mark.machine ?? texts.replicas.waiting}>
 				{#each groups.get(row?.key ?? '') ?? [] as place (place.key)}
-					{@const isLive = isFew && place.labels.length > 0}
+					{const isLive = $derived(isFew && place.labels.length > 0)}
 					<Task
 						{place}
 						label={isLive ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}

@@ -1,5 +1,6 @@
 <!-- @component A task or plain container in the Replicas diagram, which can be focused and has a menu. -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import StateIcon from '../glyphs/StateIcon.svelte';
 	import { progressOf, taskStyle } from '../glyphs/task-style.ts';
 	import TaskBox from '../glyphs/TaskBox.svelte';
@@ -35,10 +36,10 @@
 	data-machine={task.node || undefined}
 	role="graphics-symbol"
 	aria-label={label}
-	use:glide={{ x: place.x, y: place.y, moves }}
-	use:outlineChange={{ key: `${task.state} ${task.desired} ${task.health}`, reduced }}
+	{@attach fromAction(glide, () => ({ x: place.x, y: place.y, moves }))}
+	{@attach fromAction(outlineChange, () => ({ key: `${task.state} ${task.desired} ${task.health}`, reduced }))}
 >
-	<g use:travel={() => routeOf(place)}>
+	<g {@attach fromAction(travel, () => routeOf(place))}>
 		{#if hasRing}
 			<rect class="glow" x="-2" y="-2" width={width + 4} height={height + 4} rx={Math.min(6, height / 3)} />
 		{/if}
@@ -53,9 +54,9 @@
 			{patterns}
 		/>
 		{#if iconX !== undefined}
-			<g class="icon" transform="translate({iconX} {height / 2}) scale(.85)"
-				><StateIcon state={task.state} health={task.health} /></g
-			>
+			<g class="icon" transform="translate({iconX} {height / 2}) scale(.85)">
+				<StateIcon state={task.state} health={task.health} />
+			</g>
 		{/if}
 	</g>
 	<rect class="ring" x="-2.5" y="-2.5" width={width + 5} height={height + 5} rx="6" />
@@ -96,7 +97,7 @@
 		stroke-width: 1.4;
 	}
 
-	.task:global(.changed) > .ring,
+	.task:global([data-changed]) > .ring,
 	.task:focus-visible > .ring {
 		display: inline;
 	}

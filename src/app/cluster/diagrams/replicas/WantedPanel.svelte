@@ -35,7 +35,7 @@
 	{/each}
 </g>
 {#each panel.services as { band, emphasis, swatch, labels, cells, x, y, width, height } (band.id)}
-	{@const { fill, pattern } = serviceStyle(band.order)}
+	{const { fill, pattern } = $derived(serviceStyle(band.order))}
 	<g
 		class="service {emphasis}"
 		data-mark="service {band.id}"

@@ -1,5 +1,6 @@
 <!-- @component Draws the wires between the managers' panel and the machines. The rows' labels say the same in words. -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import { draw, translate } from '../motion.ts';
 	import type { Wire } from './wires.ts';
 
@@ -11,11 +12,13 @@
 
 <g aria-hidden="true">
 	{#each sorted as { key, d, look, isDim, cross, tip } (key)}
-		<g class={look} class:dim={isDim} data-wire={key} data-look={look}>
-			{#if look === 'up'}<path class="wire" {d} pathLength="1" use:draw={{ moves }} />{:else}<path
+		<g class={[look, { dim: isDim }]} data-wire={key} data-look={look}>
+			{#if look === 'up'}<path
 					class="wire"
 					{d}
-				/>{/if}
+					pathLength="1"
+					{@attach fromAction(draw, () => ({ moves }))}
+				/>{:else}<path class="wire" {d} />{/if}
 			{#if cross}
 				<g transform={translate(cross)}><circle r="6" /><path class="cross" d="M-4-4l8 8m0-8-8 8" /></g>
 			{/if}

@@ -1,7 +1,6 @@
 // Lays out the panel on the left: what the managers want, and the tasks that are waiting for a node.
 import { max } from 'd3';
 import { settingText } from '../../../../core/view/diagnosis/settings.ts';
-import { groupBy } from '../../../../core/view/group-by.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ServiceBand, SlotCell } from '../../../../core/view/replicas/replicas.ts';
 import { timeLeft } from '../../../../core/view/replicas/explained-task.ts';
@@ -329,7 +328,7 @@ function summary(
 			band.slots.forEach((slot, i) => cellAt(slot, { x: from + i * pitch, y: middle - size / 2 }));
 	} else if (band.slots.length > MAX_CELLS) {
 		let from = lines.x + SWATCH;
-		const looks = groupBy(band.slots, lookOf);
+		const looks = Map.groupBy(band.slots, lookOf);
 		for (const look of ['updated', 'running', 'done', 'ghost'] as const) {
 			const share = (cellRoom * (looks.get(look)?.length ?? 0)) / band.slots.length;
 			if (share > 0) cells.push({ x: from, y: lines.y + 1, width: share, height: size, look });
@@ -371,7 +370,7 @@ function summary(
 		const state = states.find((one) => widthIn(one, sans(11, 600)) <= room) ?? states.at(-1)!;
 		const said = !countdown ? [state] : detail.cells === 'below' ? [state, countdown] : [countdown];
 		for (const text of said) lines.add(text, sans(11, 600), isPaused ? 'bad' : 'ink', { indent: SWATCH });
-		const versions = groupBy(
+		const versions = Map.groupBy(
 			band.slots.filter(({ running, version }) => running && version !== ''),
 			({ version, difference }) => t.versionName(version, difference)
 		);

@@ -16,7 +16,6 @@ import {
 	type ServiceBand,
 	type TaskMark
 } from '../../../../core/view/replicas/replicas.ts';
-import { groupBy } from '../../../../core/view/group-by.ts';
 import { FRESH_MS } from '../../../../core/view/lifetime.ts';
 import { readsLabel } from '../../../../core/view/replicas/rules.ts';
 import { isAside, NO_SUBJECT } from '../../../../core/view/subject.ts';
@@ -113,7 +112,7 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 	const rules = featured.flatMap((band) => band.rules);
 	const sizeOf = ({ isPlain, service }: TaskMark): Size =>
 		isPlain || subject.services.length === 0 ? 'usual' : isAside(subject, service) ? 'small' : 'large';
-	const crowds = groupBy(view.waiting, ({ service }) => service);
+	const crowds = Map.groupBy(view.waiting, ({ service }) => service);
 	const named = moment?.tasks ?? [];
 	const all = [...view.waiting, ...view.nodeRows.flatMap(({ tasks }) => tasks)];
 	const explained = explainedTask(view, options);

@@ -17,9 +17,7 @@
 </script>
 
 <rect
-	class={phase}
-	class:old={isOld}
-	class:thin={height < 8}
+	class={[phase, { old: isOld, thin: height < 8 }]}
 	x={span[0]}
 	y={y - height / 2}
 	width={span[1] - span[0]}

@@ -80,7 +80,7 @@
 
 {#snippet choices()}
 	{#if hasControls}
-		<div class="episodes recedes" class:beside={isBeside} use:controls.observe>
+		<div class={['episodes recedes', { beside: isBeside }]} {@attach controls.observe}>
 			{#if services.length > 1}
 				<select
 					aria-label={texts.service}
@@ -109,7 +109,7 @@
 {/snippet}
 
 {#if visitors.length > 0}
-	<div use:strip.observe>
+	<div {@attach strip.observe}>
 		<Visitors view={{ visitors }} space={strip.width} texts={CLUSTER_TEXTS[language]} onfocus={onpick} {onmenu} />
 	</div>
 {/if}

@@ -108,7 +108,7 @@
 			/>
 		</g>
 		<g
-			class:clickable={onlook}
+			class={{ clickable: onlook }}
 			role="presentation"
 			onclick={seek}
 			onkeydown={seek}
@@ -121,7 +121,7 @@
 			<path class="grid" d={layout.grid.map((x) => `M${x} ${top}V${bottom}`).join('')} />
 			{#each layout.brackets as bracket, i (i)}<WaitBracket {bracket} />{/each}
 			{#each layout.flags as { x, y, state }, i (i)}
-				<path class="pole" class:alarm={isAlarm(state)} d={layout.labels.lineAt(x, y - 9, bottom)} />
+				<path class={['pole', { alarm: isAlarm(state) }]} d={layout.labels.lineAt(x, y - 9, bottom)} />
 			{/each}
 			{#each layout.bars as { bar, place } (bar.id)}
 				<TaskLifecycle
@@ -150,8 +150,7 @@
 			{#each layout.flags as { t, state, y, tag } (`${t} ${state}`)}
 				{#if tag}
 					<g
-						class="flag"
-						class:alarm={isAlarm(state)}
+						class={['flag', { alarm: isAlarm(state) }]}
 						data-mark="flag {state}"
 						data-moment={t}
 						{role}

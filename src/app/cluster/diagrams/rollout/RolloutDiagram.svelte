@@ -30,7 +30,7 @@
 	});
 </script>
 
-<div class="rollout" use:whole.observe>
+<div class="rollout" {@attach whole.observe}>
 	{#if view.rollout}
 		<RolloutChart rollout={view.rollout} {room} {language} {onfocus} onlook={size === 'peek' ? undefined : onlook} />
 	{:else}

@@ -40,11 +40,11 @@
 	{/each}
 	{#each place.checks as { x, result }, i (i)}<CheckMark {x} {y} {result} {height} />{/each}
 	{#if hasCompleted(bar)}
-		{@const d = `M${span[1] - arm} ${y}l${0.7 * arm} ${0.8 * arm}l${1.3 * arm} ${-1.7 * arm}`}
+		{const d = $derived(`M${span[1] - arm} ${y}l${0.7 * arm} ${0.8 * arm}l${1.3 * arm} ${-1.7 * arm}`)}
 		<path class="halo" {d} stroke-width={arm * 1.3} />
 		<path class="completed" {d} stroke-width={arm * 0.5} />
 	{:else if bar.isFailure}
-		{@const d = `M${span[1] - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
+		{const d = $derived(`M${span[1] - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`)}
 		<path class="halo" {d} stroke-width={arm * 1.3} />
 		<path class="failure" {d} stroke-width={arm * 0.6} />
 	{/if}

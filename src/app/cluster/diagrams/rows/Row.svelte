@@ -1,6 +1,7 @@
 <!-- @component Draws a machine's row with its icon and name. A view adds its content, relative to the row's corner. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import { fromAction } from 'svelte/attachments';
 	import type { SVGAttributes } from 'svelte/elements';
 	import Labels from '../glyphs/Labels.svelte';
 	import Machine from '../glyphs/Machine.svelte';
@@ -53,11 +54,11 @@
 	role="graphics-symbol"
 	aria-label={label}
 	{...rest}
-	use:glide={{ x, y, moves }}
-	use:outlineChange={{
+	{@attach fromAction(glide, () => ({ x, y, moves }))}
+	{@attach fromAction(outlineChange, () => ({
 		key: `${mark.state} ${mark.manager} ${mark.availability} ${mark.condition}${mark.away}${raftRole}`,
 		reduced
-	}}
+	}))}
 >
 	<NodeSheet {width} {height} rx={height < 24 ? 4 : 6} look={nodeStyle(mark)} />
 	<g transform="translate({head.x / 2} {height / 2})">

@@ -68,7 +68,12 @@
 	const action = useLastAction();
 </script>
 
-<div class="rows {view}" use:space.available.observe use:space.motion.observe {@attach play && pointed.watch}>
+<div
+	class="rows {view}"
+	{@attach space.available.observe}
+	{@attach space.motion.observe}
+	{@attach play && pointed.watch}
+>
 	<Drawing
 		name={texts[view].name}
 		sentence={action?.after(sentence) ?? sentence}

@@ -1,5 +1,6 @@
 <!-- @component Draws the tasks at the right end of the rows. Replicas has their menus and their text version. -->
 <script lang="ts">
+	import { fromAction } from 'svelte/attachments';
 	import Labels from '../glyphs/Labels.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import { progressOf, taskStyle } from '../glyphs/task-style.ts';
@@ -14,7 +15,7 @@
 <g aria-hidden="true">
 	<Patterns id={uid} />
 	{#each tasks.boxes as { task, x, y, width, height, labels } (task.id)}
-		<g transform={translate({ x, y })} data-small-task={task.name} use:glide={{ x, y, moves }}>
+		<g transform={translate({ x, y })} data-small-task={task.name} {@attach fromAction(glide, () => ({ x, y, moves }))}>
 			<TaskBox
 				{width}
 				{height}

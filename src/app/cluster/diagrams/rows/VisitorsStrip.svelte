@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import { pathRound, scaleLinear } from 'd3';
+	import { fromAction } from 'svelte/attachments';
 	import { MAX_TICKS } from '../../../../core/view/reducers/visitors.ts';
 	import type { VisitorsStrip } from '../../../../core/view/requests/visitors.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
@@ -71,9 +72,9 @@
 
 <div class="visitors" data-site={strip.site}>
 	<p class="page-sized">
-		<strong>{t.title}</strong>{#if isNamed}{' '}<code style:width="{Math.max(nameLength, strip.site.length) + 0.5}ch"
-				>{strip.site}</code
-			>{/if}
+		<strong>{t.title}</strong>{#if isNamed}{' '}<code style:width="{Math.max(nameLength, strip.site.length) + 0.5}ch">
+				{strip.site}
+			</code>{/if}
 	</p>
 	<span class="signs" title={t.key} aria-hidden="true"><i>✓</i><i>✕</i></span>
 	{#key failures.length > 0}
@@ -82,7 +83,7 @@
 			height={HEIGHT}
 			role={failures.length > 0 ? 'group' : 'img'}
 			aria-label={t.name(strip.site)}
-			use:roving={{ onfocus, onmenu, stop: failures.length > 0 }}
+			{@attach fromAction(roving, () => ({ onfocus, onmenu, stop: failures.length > 0 }))}
 		>
 			<path class="line" d="M0 {HEIGHT / 2}h{width}" />
 			<path class="earlier" d={bars('served', true) + bars('failed', true)} />
@@ -110,8 +111,10 @@
 				data-menu="visit"
 				data-seq={strip.lastFailure?.seq}
 				aria-haspopup="menu"
-				onclick={(event) => onmenu('', event.currentTarget)}>{t.why}</button
+				onclick={(event) => onmenu('', event.currentTarget)}
 			>
+				{t.why}
+			</button>
 		{/if}
 	</p>
 	{#if hasKey && strip.ticks.some(({ isBeforeStep }) => isBeforeStep)}

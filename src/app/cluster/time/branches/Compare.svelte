@@ -185,7 +185,7 @@
 				<h4>{t.visitors(site)}</h4>
 				<div class="pair">
 					{#each outcomes as { text, hasFailed }, i (i)}
-						<p class:failed={hasFailed}><span class="letter">{pair[i]?.line.letter}</span> {text}</p>
+						<p class={{ failed: hasFailed }}><span class="letter">{pair[i]?.line.letter}</span> {text}</p>
 					{/each}
 				</div>
 			</div>
@@ -205,9 +205,9 @@
 		{/if}
 		<div class="pair">
 			{#each pair as { branch, line } (branch.id)}
-				{@const there = shown.find(({ id }) => id === branch.id)}
-				{@const isHere = branch.id === time.branches.current.id}
-				<article class:here={isHere}>
+				{const there = $derived(shown.find(({ id }) => id === branch.id))}
+				{const isHere = $derived(branch.id === time.branches.current.id)}
+				<article class={{ here: isHere }}>
 					<div class="head">
 						{#if renaming === branch.id}
 							<!-- svelte-ignore a11y_autofocus -->
@@ -271,7 +271,7 @@
 				</thead>
 				<tbody>
 					{#each listed as row (row.label)}
-						<tr class:same={row.isSame}>
+						<tr class={{ same: row.isSame }}>
 							<th scope="row">{row.label}</th>
 							{#each row.cells as cell, i (i)}<td>{cell}</td>{/each}
 							<td class="sign">{row.isSame ? t.equal : t.differs}</td>
@@ -281,9 +281,9 @@
 			</table>
 		{/if}
 		{#if sameCount > 0}
-			<button class="button small toggle" onclick={() => (showsSame = !showsSame)}
-				>{showsSame ? t.hideSame : t.showSame} ({sameCount})</button
-			>
+			<button class="button small toggle" onclick={() => (showsSame = !showsSame)}>
+				{showsSame ? t.hideSame : t.showSame} ({sameCount})
+			</button>
 		{/if}
 		{#if rows.length > 0}
 			<p class="words"><strong>{t.inWords}</strong> {summarize(rows, t)}</p>

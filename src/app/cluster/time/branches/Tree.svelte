@@ -61,7 +61,7 @@
 <div class="tree">
 	<svg {width} height={HEIGHT + TOP + 100} role="group" aria-label={texts.title}>
 		{#each lines.toReversed() as line (line.id)}
-			<path class="line" class:chosen={chosen.includes(line.id)} d={path(line)} />
+			<path class={['line', { chosen: chosen.includes(line.id) }]} d={path(line)} />
 		{/each}
 		{#each lines as line (line.id)}
 			{#each placed(line) as mark (mark.seq)}
@@ -78,9 +78,7 @@
 		{/each}
 		{#each lines as line (line.id)}
 			<g
-				class="head"
-				class:chosen={chosen.includes(line.id)}
-				class:current={line.id === current}
+				class={['head', { chosen: chosen.includes(line.id), current: line.id === current }]}
 				transform="translate({x(line.column)} {foot(line)})"
 				role="checkbox"
 				aria-checked={chosen.includes(line.id)}

@@ -50,8 +50,9 @@
 	<div class="buttons">
 		<button class="button" onclick={printAlone}>{t.print}</button>
 		{#if !block.isPrintOnly}
-			<button class="button" disabled={session.phase !== 'live'} onclick={save}><Icon name="save" />{t.download}</button
-			>
+			<button class="button" disabled={session.phase !== 'live'} onclick={save}>
+				<Icon name="save" />{t.download}
+			</button>
 		{/if}
 	</div>
 	{#if !block.isPrintOnly}<p>{t.hasValues}</p>{/if}

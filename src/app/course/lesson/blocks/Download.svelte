@@ -22,9 +22,9 @@
 </script>
 
 <div class="card">
-	<button class="button" aria-haspopup="dialog" disabled={session.phase !== 'live'} onclick={save}
-		><Icon name="save" />{t.folder}</button
-	>
+	<button class="button" aria-haspopup="dialog" disabled={session.phase !== 'live'} onclick={save}>
+		<Icon name="save" />{t.folder}
+	</button>
 	<div class="prose small" {...ownText()}>{@html block.html}</div>
 </div>
 

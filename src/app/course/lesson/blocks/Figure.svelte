@@ -23,15 +23,15 @@
 
 {#snippet parts({ flow }: FigureRow)}
 	{#each flow as part, place (place)}
-		{#if place > 0}<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"
-				><path d="M1 6h15M12 2l4 4-4 4" /></svg
-			>{/if}
+		{#if place > 0}<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true">
+				<path d="M1 6h15M12 2l4 4-4 4" />
+			</svg>{/if}
 		{#if typeof part === 'string'}
 			<span class="box">{part}</span>
 		{:else if Array.isArray(part)}
-			<span class="stack"
-				>{#each part as box, n (n)}<span class="box">{box}</span>{/each}</span
-			>
+			<span class="stack">
+				{#each part as box, n (n)}<span class="box">{box}</span>{/each}
+			</span>
 		{:else}
 			<div class="frame" role="group" aria-label={part.label}>
 				<p class="name" aria-hidden="true">{part.label}</p>
@@ -54,10 +54,10 @@
 
 <!-- Printed blocks have no ID. -->
 {#if id}
-	<OnStage
-		><div class="large">{@render rows()}</div>
-		<p class="caption">{block.caption}</p></OnStage
-	>
+	<OnStage>
+		<div class="large">{@render rows()}</div>
+		<p class="caption">{block.caption}</p>
+	</OnStage>
 {/if}
 <figure>
 	<div bind:this={picture}>

@@ -28,6 +28,6 @@
 {#if block.type === 'change'}
 	<FileChangeCard {session} change={block.change} {onopen} />
 {:else}
-	{@const { file } = block}
+	{const { file } = $derived(block)}
 	<FileCard place={file} lines={linesOfPart(file)} hint={t.show} {problem} onpress={() => void open(file)} />
 {/if}

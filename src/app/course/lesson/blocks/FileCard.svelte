@@ -40,19 +40,16 @@
 	<div class="frame">
 		<button class="head" aria-expanded={isShrunk ? false : undefined} onclick={firstClick(onpress)}>
 			<span class="name" translate="no"><strong>{shortPath(place.path)}</strong> {place.machine}</span>
-			<span class="hint" class:done={isDone}
-				>{#if isDone}<Icon name="check" size={13} />{/if}{hint}{#if isShrunk}<Icon
-						name="chevron-down"
-						size={14}
-					/>{/if}</span
-			>
+			<span class={['hint', { done: isDone }]}>
+				{#if isDone}<Icon name="check" size={13} />{/if}{hint}{#if isShrunk}<Icon name="chevron-down" size={14} />{/if}
+			</span>
 		</button>
 		{#if lines.length > 0}
 			<!-- No key handler is needed, because the button above performs the same action. -->
 			<div class="lines" role="presentation" onclick={firstClick(pressLines)}><FileLines {lines} /></div>
 		{/if}
 	</div>
-	<div class:problem bind:this={below}>
+	<div class={{ problem }} bind:this={below}>
 		<p role="status">
 			{#if problem}{problem}{:else}<span class="visually-hidden">{said}</span>{/if}
 		</p>

@@ -17,12 +17,12 @@
 
 <code translate="no">
 	{#each lines as { mark, indent, text }, i (i)}
-		{@const change = CHANGES[mark]}
+		{const change = $derived(CHANGES[mark])}
 		<svelte:element this={change?.tag ?? 'span'} class="line">
 			{#if mark}
-				<span class="mark" role={change && 'img'} aria-label={change && FILE_TEXTS[settings.language][change.word]}
-					>{#if change}<Icon name={change.icon} size={11} />{:else}{mark}{/if}</span
-				>
+				<span class="mark" role={change && 'img'} aria-label={change && FILE_TEXTS[settings.language][change.word]}>
+					{#if change}<Icon name={change.icon} size={11} />{:else}{mark}{/if}
+				</span>
 			{/if}
 			<span class="text" style:--hang="{indent + 2}ch">{' '.repeat(indent)}<CodeWords {text} /></span>
 		</svelte:element>

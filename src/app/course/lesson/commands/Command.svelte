@@ -222,10 +222,7 @@
 <svelte:document onpointerdown={() => (isFollowed = false)} onwheel={() => (isFollowed = false)} />
 
 <div
-	class="command {phase}"
-	class:tall={tall && !isShrunk}
-	class:editable={canEdit && !isShrunk}
-	class:shrunk={isShrunk}
+	class={['command', phase, { tall: tall && !isShrunk, editable: canEdit && !isShrunk, shrunk: isShrunk }]}
 	data-done={isDone ? '' : undefined}
 >
 	<div bind:contentRect={bounds}></div>
@@ -239,23 +236,24 @@
 		onblur={() => queueMicrotask(() => (hasKeyboard = false))}
 	>
 		<span class="node"><MachineGlyph {mark} size={15} />{node}</span>
-		<code
-			>{#if isShrunk}{shown}{:else}<CodeLines text={shown} />{/if}</code
-		>
+		<code>
+			{#if isShrunk}{shown}{:else}<CodeLines text={shown} />{/if}
+		</code>
 		<span class="hint">
 			{#if isOptional && !isShrunk}<OptionalTag />{/if}
 			{#if isShrunk}
 				{#if run?.code}{t.exit(run.code)}{:else}<span class="check"><Icon name="check" size={13} /></span>{/if}
 				<Icon name="chevron-down" size={14} />
 			{:else if phase === 'typed'}
-				<span class="again"
-					>{#each t.again.split(/(↵)/) as part, i (i)}{#if part === '↵'}<span class="key">↵</span
-							>{:else}{part}{/if}{/each}</span
-				>
+				<span class="again">
+					{#each t.again.split(/(↵)/) as part, i (i)}{#if part === '↵'}<span class="key">
+								↵
+							</span>{:else}{part}{/if}{/each}
+				</span>
 			{:else if phase === 'ran' && run}
-				{#if run.code}<span class:exit={!isMeantToFail}>{hintText}</span>{:else}<span class="check"
-						><Icon name="check" size={13} /></span
-					>{/if}
+				{#if run.code}<span class={{ exit: !isMeantToFail }}>{hintText}</span>{:else}<span class="check">
+						<Icon name="check" size={13} />
+					</span>{/if}
 			{:else}
 				<span class="words">{hintText}</span>
 				{#if phase === 'ready'}<span class="key enter">↵</span>{/if}
@@ -267,7 +265,7 @@
 	{/if}
 	<div role="status">
 		{#if wasClickedWhileBusy && running !== undefined}
-			{@const extras = LESSON_EXTRAS.current}
+			{const extras = $derived(LESSON_EXTRAS.current)}
 			{#if extras}<extras.Busy {session} machine={node} line={running} isSame={isOwnRun} {isQueued} {willRun} />{/if}
 		{/if}
 	</div>

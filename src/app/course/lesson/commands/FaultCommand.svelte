@@ -42,13 +42,13 @@
 </script>
 
 <button
-	class:shrunk={isShrunk}
+	class={{ shrunk: isShrunk }}
 	data-done={done ? '' : undefined}
 	onclick={firstClick(() => (isShrunk ? onopen!() : void press()))}
 	aria-expanded={isShrunk ? false : undefined}
 	aria-label={`${kind}: ${words.replaceAll('`', '')}. ${isShrunk ? '' : `${shown}. `}${isOptional ? `${t.optional}. ` : ''}${done ? t.done : ready}`}
 >
-	<span class="chip" class:repair={isRepair(text)}><Icon name={faultIcon(text)} /></span>
+	<span class={['chip', { repair: isRepair(text) }]}><Icon name={faultIcon(text)} /></span>
 	<span class="words"><Coded text={words} /></span>
 	<code class="typed"><CodeWords text={shown} /></code>
 	<span class="hint">

@@ -35,13 +35,13 @@
 	<table>
 		<thead>
 			<tr>
-				{#each table as { name }, i (i)}<th class:pinned={i === pinned}>{name}</th>{/each}
+				{#each table as { name }, i (i)}<th class={{ pinned: i === pinned }}>{name}</th>{/each}
 			</tr>
 		</thead>
 		<tbody>
 			{#each rows as cells, row (row)}
 				<tr>
-					{#each cells as cell, i (i)}<td class:pinned={i === pinned}>{cell}</td>{/each}
+					{#each cells as cell, i (i)}<td class={{ pinned: i === pinned }}>{cell}</td>{/each}
 				</tr>
 			{/each}
 		</tbody>

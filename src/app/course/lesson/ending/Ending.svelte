@@ -110,7 +110,7 @@
 	>
 		{#if isOwnSuccess}<h2 class="success"><Icon name="check" size={18} />{t.success}</h2>{/if}
 		{#each lessonNav.isPractice ? [] : closingBlocks as block, i (i)}
-			{@const BlockView = componentOf(block)}
+			{const BlockView = $derived(componentOf(block))}
 			<div class="closing" lang={lesson.language}>
 				{#if BlockView}<BlockView {session} {step} {block} id="ending/{i}" since={0} run={undefined} />{/if}
 			</div>
@@ -132,16 +132,16 @@
 			<details class="more" ontoggle={reveal}>
 				<summary>{t.more(missed.length > 0, incident !== undefined)}</summary>
 				{#if incident}
-					{@const place = incident.isSolved ? PRACTICE_STEP : ''}
+					{const place = $derived(incident.isSolved ? PRACTICE_STEP : '')}
 					<p class="incident">
 						{place ? t.hasSolved : t.canSolve}
-						<a href={writeRoute({ page: 'lesson', lesson: incident.entry.id, step: place })}
-							>{headOf(incident.entry, settings.lessonLanguage).title}</a
-						>
+						<a href={writeRoute({ page: 'lesson', lesson: incident.entry.id, step: place })}>
+							{headOf(incident.entry, settings.lessonLanguage).title}
+						</a>
 					</p>
 				{/if}
 				{#each missed as { key, step: { title }, ask, said, outcome } (key)}
-					{@const texts = settings.t.predict.review}
+					{const texts = $derived(settings.t.predict.review)}
 					<div class="missed">
 						<p lang={lesson.language}><small>{title}</small>{@html tiePunctuation(ask)}</p>
 						<dl>

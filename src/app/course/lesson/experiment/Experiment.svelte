@@ -94,10 +94,10 @@
 		</div>
 		<div class="run" data-state={runner.state}>
 			<!-- Start and Stop share one button, so that keyboard focus is preserved. -->
-			<button class="button" class:primary={!running} onclick={firstClick(startOrStop)}
-				>{running ? t.stop : runner.state === 'idle' ? t.start : t.again}</button
-			>
-			<span class="told" class:bad={runner.state === 'failed'}>{statusText}</span>
+			<button class={['button', { primary: !running }]} onclick={firstClick(startOrStop)}>
+				{running ? t.stop : runner.state === 'idle' ? t.start : t.again}
+			</button>
+			<span class={['told', { bad: runner.state === 'failed' }]}>{statusText}</span>
 		</div>
 	{/snippet}
 	<div class="readings">

@@ -52,17 +52,17 @@
 	{#if isPaired}
 		<p class="kinds">
 			{#each texts.series as name, i (name)}
-				<span
-					><svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true"
-						>{#if i === 0}<circle class="mark s0" cx="6" cy="6" r="5" />{:else}<rect
+				<span>
+					<svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">
+						{#if i === 0}<circle class="mark s0" cx="6" cy="6" r="5" />{:else}<rect
 								class="mark s1"
 								x="1"
 								y="1"
 								width="10"
 								height="10"
-							/>{/if}</svg
-					>{name}</span
-				>
+							/>{/if}
+					</svg>{name}
+				</span>
 			{/each}
 		</p>
 	{/if}

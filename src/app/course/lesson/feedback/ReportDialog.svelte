@@ -42,9 +42,9 @@
 	<pre role="group" aria-label={t.details} tabindex="0">{details}</pre>
 	{#if onsave}
 		<p id="{id}-warning">{t.recording}</p>
-		<button class="button" aria-describedby="{id}-warning" onclick={() => void save()}
-			><Icon name="save" />{saveText}</button
-		>
+		<button class="button" aria-describedby="{id}-warning" onclick={() => void save()}>
+			<Icon name="save" />{saveText}
+		</button>
 		<p role="status">{status}</p>
 	{/if}
 	<div class="buttons">

@@ -16,7 +16,7 @@
 	let { isFinished, share, isOpen, onclick, children }: Props = $props();
 </script>
 
-<button class="goal-line" class:finished={isFinished} aria-expanded={isOpen} aria-controls="goals" {onclick}>
+<button class={['goal-line', { finished: isFinished }]} aria-expanded={isOpen} aria-controls="goals" {onclick}>
 	{#if isFinished}<Icon name="check" size={16} />{:else}<ProgressCell state="goal" {share} size={16} />{/if}
 	<span>{@render children()}</span>
 </button>

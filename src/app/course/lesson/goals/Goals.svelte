@@ -126,11 +126,8 @@
 {#if hasList}
 	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 	<div
-		class="goals"
+		class={['goals', { compact, narrow, dense: compact || guide.goalCount > 4 }]}
 		id="goals"
-		class:compact
-		class:narrow
-		class:dense={compact || guide.goalCount > 4}
 		hidden={!isOpen}
 		role="group"
 		aria-label={t.title}
@@ -138,8 +135,7 @@
 	>
 		{#if canFold}
 			<button
-				class="fold"
-				class:corner={!hasSummary}
+				class={['fold', { corner: !hasSummary }]}
 				aria-expanded={!isFolded}
 				onclick={() => (expandedStep = isFolded ? guide.step.id : undefined)}
 			>
@@ -152,7 +148,7 @@
 				<Icon name="chevron-down" size={14} />
 			</button>
 		{/if}
-		<div class="all" class:folds={canFold && !hasSummary}>
+		<div class={['all', { folds: canFold && !hasSummary }]}>
 			{#if guide.goals.length > 0}
 				<ul hidden={shown.length === 0}>
 					{#each guide.goals as index (`${guide.step.id}/${index}`)}

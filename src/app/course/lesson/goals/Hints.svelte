@@ -74,10 +74,10 @@
 							done={injectionOf(action.text, session.facts.timeline.moments, since)}
 						/>
 					{:else if action.type === 'command'}
-						{@const { node, text, typed, refusal } = action}
+						{const { node, text, typed, refusal } = $derived(action)}
 						<Command {session} id={`${step}/solution/${i}`} {node} {text} {refusal} typedLines={typed} run={runs[i]} />
 					{:else}
-						{@const cards = FILE_CARDS.current}
+						{const cards = $derived(FILE_CARDS.current)}
 						{#if cards}<cards.FileChangeCard {session} change={action} />{/if}
 					{/if}
 				</div>
@@ -89,11 +89,11 @@
 	{:else if isSecret && commands.length > 0}
 		<div class="offer">
 			<button class="button small" onclick={firstClick(online)}>{t.showSolution}</button>
-			<span
-				>{course.seedOf(session.initial?.lesson?.id ?? '') !== undefined
+			<span>
+				{course.seedOf(session.initial?.lesson?.id ?? '') !== undefined
 					? settings.t.step.stuck.noPoints
-					: t.assistedBefore}</span
-			>
+					: t.assistedBefore}
+			</span>
 		</div>
 	{/if}
 </div>

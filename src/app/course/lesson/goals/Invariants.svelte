@@ -37,12 +37,14 @@
 <p class="always">
 	<span>{t.title}</span>
 	{#each invariants as { name, say }, index (name)}
-		{@const status = statusOf(index)}
-		<span data-invariant={status}
-			><b aria-hidden="true">{SIGNS[status]}</b><span {...ownText()}>{@html say}</span><span
-				class:visually-hidden={status !== 'partly'}>{t[status]}</span
-			></span
-		>
+		{const status = $derived(statusOf(index))}
+		<span data-invariant={status}>
+			<b aria-hidden="true">{SIGNS[status]}</b><span {...ownText()}>{@html say}</span><span
+				class={{ 'visually-hidden': status !== 'partly' }}
+			>
+				{t[status]}
+			</span>
+		</span>
 	{/each}
 </p>
 

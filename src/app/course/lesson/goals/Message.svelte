@@ -50,8 +50,9 @@
 {:else if html && isAboutGoal(finding)}
 	<GoalNote>
 		{@html html}
-		{#if finding?.kind === 'hint'}<button class="jump" onclick={firstClick(showHint)}>{settings.t.step.hint}</button
-			>{/if}
+		{#if finding?.kind === 'hint'}<button class="jump" onclick={firstClick(showHint)}>
+				{settings.t.step.hint}
+			</button>{/if}
 	</GoalNote>
 {:else if html}
 	<p class="todo">
@@ -59,9 +60,9 @@
 		<span>
 			{@html html}
 			{#if finding?.kind === 'left'}
-				<button class="jump" onclick={firstClick(() => void runOffered())}
-					>{t.todo.runLeft(guide.offered.length)}</button
-				>
+				<button class="jump" onclick={firstClick(() => void runOffered())}>
+					{t.todo.runLeft(guide.offered.length)}
+				</button>
 			{/if}
 		</span>
 	</p>

@@ -12,7 +12,7 @@
 
 <ol>
 	{#each rows as row, i (i)}
-		{@const { machine, line, file, diff = [], code } = row}
+		{const { machine, line, file, diff = [], code } = $derived(row)}
 		<li>
 			{#if machine}<span class="machine">{machine}{file ? ':' : '$'}</span>{/if}
 			{file ? t.edit(file) : line}

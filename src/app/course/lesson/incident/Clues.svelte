@@ -104,15 +104,15 @@
 
 <div id="clues" aria-busy={!readings}>
 	{#if shown.length > 0}
-		<svg aria-hidden="true"
-			><g transform="translate({-corner.x} {-corner.y})">
+		<svg aria-hidden="true">
+			<g transform="translate({-corner.x} {-corner.y})">
 				{#each outlines as { box }, i (i)}<rect {...box} rx="6" />{/each}
 				{#each outlines as { badge: { x, y }, letter }, i (i)}
 					<circle cx={x} cy={y} r={BADGE_RADIUS} />
 					<text {x} y={y + 4}>{letter}</text>
 				{/each}
-			</g></svg
-		>
+			</g>
+		</svg>
 		<!-- The list is focusable so that it can be scrolled with the keyboard. -->
 		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 		<ul bind:this={list} aria-label={t.clues} tabindex="0" style:--indent="{shown[0]!.left}px">
@@ -126,7 +126,7 @@
 						<p translate="no">
 							{#if /^[\w.-]+$/.test(key) && !value.includes('\n')}<mark>{key}: {value || t.notSet}</mark>{:else}
 								{key}{key.startsWith('$ ') ? ' →' : ':'}
-								<mark class:lines={value.includes('\n')}>{value || t.notSet}</mark>{/if}
+								<mark class={{ lines: value.includes('\n') }}>{value || t.notSet}</mark>{/if}
 						</p>
 					{/each}
 					{#each reported as error (error.task)}
@@ -139,9 +139,9 @@
 	{#if showsProblem && earlier.length > 0}
 		<p class="earlier">
 			<span class="object">{t.beforeArrival}</span>
-			<span translate="no"
-				>{earlier.map(({ machine, line }) => (machine ? `${machine}$ ${line}` : line)).join(' → ')}</span
-			>
+			<span translate="no">
+				{earlier.map(({ machine, line }) => (machine ? `${machine}$ ${line}` : line)).join(' → ')}
+			</span>
 		</p>
 	{/if}
 	{#if showsProblem && readings === 'failed'}<p class="object">{t.cluesUnknown}</p>{/if}

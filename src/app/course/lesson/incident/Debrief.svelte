@@ -95,12 +95,15 @@
 		{:else}<p>{t.causeAt(formatClock(causeAt))}</p>
 		{/if}
 		<p class="rewinds">
-			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
-			>
+			<button class="button small" onclick={() => rewind(causeAt)}>
+				<Icon name="step-back" size={14} />{t.rewind}
+			</button>
 			<button
 				class="button small"
-				onclick={() => rewind(problemAt(session.facts.past.events, session.arrival, openedAt))}>{t.showProblem}</button
+				onclick={() => rewind(problemAt(session.facts.past.events, session.arrival, openedAt))}
 			>
+				{t.showProblem}
+			</button>
 		</p>
 
 		<div class="routes" role="group" aria-label={t.commands}>
@@ -126,9 +129,9 @@
 		{/if}
 		{#if app.course.canVary(lesson.id) && !lessonNav.isPractice}
 			<p>
-				<button class="button small" onclick={() => void tryAnother(app)}
-					><Icon name="again" size={14} />{t.another}</button
-				>
+				<button class="button small" onclick={() => void tryAnother(app)}>
+					<Icon name="again" size={14} />{t.another}
+				</button>
 			</p>
 		{/if}
 	</section>

@@ -14,11 +14,12 @@
 </script>
 
 <button
-	class="button {isRepeat ? 'ghost' : 'fixed'}"
-	class:primary={!isBusy && !isRepeat}
+	class={['button', isRepeat ? 'ghost' : 'fixed', { primary: !isBusy && !isRepeat }]}
 	aria-disabled={isBusy}
-	onclick={() => void test.run()}>{incidentTexts(settings)[isRepeat ? 'testAgain' : 'fixed']}</button
+	onclick={() => void test.run()}
 >
+	{incidentTexts(settings)[isRepeat ? 'testAgain' : 'fixed']}
+</button>
 
 <style>
 	.ghost {

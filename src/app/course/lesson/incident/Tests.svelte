@@ -58,15 +58,14 @@
 </script>
 
 {#snippet line()}
-	<GoalLine isFinished={isPassed} share={(failure?.passed ?? 0) / checks.length} {isOpen} onclick={toggle}
-		>{settings.t.goals.title}</GoalLine
-	>
+	<GoalLine isFinished={isPassed} share={(failure?.passed ?? 0) / checks.length} {isOpen} onclick={toggle}>
+		{settings.t.goals.title}
+	</GoalLine>
 {/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
-	class="goals"
-	class:narrow
+	class={['goals', { narrow }]}
 	hidden={!isOpen}
 	id="goals"
 	role="group"
@@ -87,7 +86,7 @@
 		{/each}
 	</ul>
 	{#if status && !(list && failure)}
-		<p class:reached={isPassed}>
+		<p class={{ reached: isPassed }}>
 			{#if isPassed}<Icon name="check" size={18} />{/if}{status}
 		</p>
 	{/if}

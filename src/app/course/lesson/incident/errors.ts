@@ -1,6 +1,5 @@
 import type { SeenEvent } from '../../../../core/view/cluster.ts';
 import { taskName, withoutId } from '../../../../core/view/text/names.ts';
-import { groupBy } from '../../../../core/view/group-by.ts';
 
 /** An error message reported by Docker or by a program in a container. */
 export interface ReportedError {
@@ -26,7 +25,7 @@ function errorIn(event: SeenEvent): ReportedError | undefined {
  */
 export function firstErrors(events: readonly SeenEvent[], from: number, to: number): ReportedError[] {
 	const errors = events.flatMap((event) => (event.t >= from && event.t <= to && errorIn(event)) || []);
-	const byService = groupBy(
+	const byService = Map.groupBy(
 		errors.filter(({ text }) => text),
 		({ task }) => task.replace(/\.\d+$/, '')
 	);

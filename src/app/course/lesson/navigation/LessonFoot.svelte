@@ -147,27 +147,29 @@
 <div role="status">
 	{#if lessonNav.isSkipping || isRefused}<p class="why">{lessonNav.isSkipping ? t.skipping : why}</p>{/if}
 </div>
-<footer class:narrow>
+<footer class={{ narrow }}>
 	{#if narrow}<PaneSwitch {session} blocks={guide.open.length} />{/if}
 	{#if isFolded}
 		{@render goal?.()}
 	{:else if lessonNav.isPractice}
 		<!-- No Back button, because practice only goes forward. -->
 	{:else if jump >= 0}
-		<button class="button ghost shortcut" onclick={firstClick(takeShortcut)}
-			>{jump > 0 ? t.challengeFirst : t.lessonFirst}</button
-		>
+		<button class="button ghost shortcut" onclick={firstClick(takeShortcut)}>
+			{jump > 0 ? t.challengeFirst : t.lessonFirst}
+		</button>
 	{:else if !incident}
 		<button
 			class="button ghost back"
 			disabled={lessonNav.step <= first}
-			onclick={() => onturn(lessonNav.previousIndex, false)}><Icon name="chevron-left" /><span>{t.back}</span></button
+			onclick={() => onturn(lessonNav.previousIndex, false)}
 		>
+			<Icon name="chevron-left" /><span>{t.back}</span>
+		</button>
 	{/if}
 	{#if hasWatchButton}
-		<button class="button ghost watch" title={t.watchWhat} onclick={firstClick(watch)}
-			><Icon name="play" size={14} /><span>{t.watch}</span></button
-		>
+		<button class="button ghost watch" title={t.watchWhat} onclick={firstClick(watch)}>
+			<Icon name="play" size={14} /><span>{t.watch}</span>
+		</button>
 	{/if}
 	{#if !frame?.isWatched}
 		{#if incident && guide.isDone && !session.isCauseHidden}
@@ -181,11 +183,11 @@
 			lazy={LESSON_EXTRAS}
 		>
 			{#snippet trigger(opens)}
-				<button class="button ghost stuck" aria-label={isFolded ? settings.t.narrow.more : undefined} {@attach opens}
-					>{#if isFolded}<Icon name="more" />{:else}{t.stuck.title}<Icon name="chevron-down" size={14} />{/if}</button
-				>
+				<button class="button ghost stuck" aria-label={isFolded ? settings.t.narrow.more : undefined} {@attach opens}>
+					{#if isFolded}<Icon name="more" />{:else}{t.stuck.title}<Icon name="chevron-down" size={14} />{/if}
+				</button>
 			{/snippet}
-			{@const extras = LESSON_EXTRAS.loaded}
+			{const extras = $derived(LESSON_EXTRAS.loaded)}
 			{#if extras}
 				<extras.Stuck
 					{session}
@@ -203,19 +205,22 @@
 	{:else if frame && !next}
 		<span class="onward">{@render frame.onward()}</span>
 	{:else if next ?? (!lessonNav.isPractice && nextLesson)}
-		{@const name = next ? t.next(next.title) : t.nextLesson(inLanguage(nextLesson!.title, settings.lessonLanguage))}
+		{const name = $derived(
+			next ? t.next(next.title) : t.nextLesson(inLanguage(nextLesson!.title, settings.lessonLanguage))
+		)}
 		<button
-			class="button next"
-			class:primary={isDue}
+			class={['button next', { primary: isDue }]}
 			aria-label={name}
 			aria-disabled={!isReady}
 			aria-describedby={guide.canLeave ? undefined : 'next-why'}
 			title={guide.canLeave ? name : why}
-			onclick={firstClick(goNext)}>{next ? t.onward : t.onwardLesson}<Icon name="chevron-right" /></button
+			onclick={firstClick(goNext)}
 		>
+			{next ? t.onward : t.onwardLesson}<Icon name="chevron-right" />
+		</button>
 		<span id="next-why" hidden>{why}</span>
 	{:else}
-		<a class="button next" class:primary={isDue} href="#/">{settings.t.home.title}<Icon name="chevron-right" /></a>
+		<a class={['button next', { primary: isDue }]} href="#/">{settings.t.home.title}<Icon name="chevron-right" /></a>
 	{/if}
 </footer>
 

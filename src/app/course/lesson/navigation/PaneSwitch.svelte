@@ -24,12 +24,12 @@
 </script>
 
 {#if narrow.hasTerminal || other === 'lesson'}
-	<button class="button switch" onclick={change}
-		><Icon name={other} />{settings.t.pane[other]}{#if other === 'lesson' && blocks > seen}<span
+	<button class="button switch" onclick={change}>
+		<Icon name={other} />{settings.t.pane[other]}{#if other === 'lesson' && blocks > seen}<span
 				role="img"
 				aria-label={settings.t.narrow.unread}
-			></span>{/if}</button
-	>
+			></span>{/if}
+	</button>
 {/if}
 
 <style>

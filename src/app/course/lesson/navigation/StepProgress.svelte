@@ -67,7 +67,7 @@
 	}
 </script>
 
-<nav class="progress" class:touch={settings.touch} aria-label={t.progress}>
+<nav class={['progress', { touch: settings.touch }]} aria-label={t.progress}>
 	<Popover bind:open label={t.list} closesOnChoice>
 		{#snippet trigger(opens)}
 			<button class="steps" aria-label={`${position}. ${t.list}`} title={t.list} {@attach opens}>
@@ -79,22 +79,24 @@
 			</button>
 		{/snippet}
 		{#each lesson.steps as { id }, i (id)}
-			{@const isHere = i === lessonNav.step}
+			{const isHere = $derived(i === lessonNav.step)}
 			<button
 				class="row"
 				role="menuitem"
 				aria-label={`${nameOf(i)}, ${t.state[cellOf(i)]}`}
 				aria-current={isHere ? 'step' : undefined}
 				data-first={isHere ? '' : undefined}
-				onclick={() => choose(i)}><Cell state={cellOf(i)} size={17} />{nameOf(i)}</button
+				onclick={() => choose(i)}
 			>
+				<Cell state={cellOf(i)} size={17} />{nameOf(i)}
+			</button>
 		{/each}
 	</Popover>
 </nav>
 {#if jump !== undefined}
-	{@const index = jump}
-	{@const extras = LESSON_EXTRAS.current}
-	{@const cost = app.views.classwork.loaded?.playCost(app, lesson, lesson.steps.slice(0, index))}
+	{const index = $derived(jump)}
+	{const extras = $derived(LESSON_EXTRAS.current)}
+	{const cost = $derived(app.views.classwork.loaded?.playCost(app, lesson, lesson.steps.slice(0, index)))}
 	{#if extras && reachable(index)}
 		<extras.Dialog
 			title={t.jumpTitle(lesson.steps[index]!.title)}

@@ -19,9 +19,9 @@
 		<span>
 			{isShown ? t.movedOn.shown : t.movedOn.text}
 			{#if lessonNav.isSimulated}
-				<button class="jump" onclick={() => void session.time.seek(isShown ? Infinity : end)}
-					>{isShown ? t.movedOn.now : t.movedOn.show}</button
-				>
+				<button class="jump" onclick={() => void session.time.seek(isShown ? Infinity : end)}>
+					{isShown ? t.movedOn.now : t.movedOn.show}
+				</button>
 			{/if}
 		</span>
 	</p>

@@ -62,16 +62,16 @@
 {#snippet row(icon: IconName, name: string, detail: string, act: (() => unknown) | undefined)}
 	<button class="row" role="menuitem" disabled={!act} onclick={(event) => act && choose(event, act)}>
 		<Icon name={icon} />
-		<span
-			>{name}{#if detail}{' '}<small>{detail}</small>{/if}</span
-		>
+		<span>
+			{name}{#if detail}{' '}<small>{detail}</small>{/if}
+		</span>
 	</button>
 {/snippet}
 
 {#each rows as { icon, name, act } (name)}{@render row(icon, name, '', act)}{/each}
 {#if rows.length > 0}<hr />{/if}
 {#if workspace.askForHelp}
-	{@const { text, detail, run } = workspace.askForHelp}
+	{const { text, detail, run } = $derived(workspace.askForHelp)}
 	{@render row('flag', text, detail, run)}
 {/if}
 {#if lessonNav.isSimulated}

@@ -74,13 +74,13 @@
 	</header>
 	<div class="prose">{@html paper.intro}</div>
 	{#each paper.steps as step, i (step.id)}
-		{@const printed = outputs(i)}
-		{@const end = ends.get(i + 1)}
+		{const printed = $derived(outputs(i))}
+		{const end = $derived(ends.get(i + 1))}
 		<section class="step">
 			<h2><span>{i + 1}. {step.title}</span></h2>
 			<div class="body">
 				{#each step.blocks as block, n (n)}
-					{@const Printed = printComponentOf(block)}
+					{const Printed = $derived(printComponentOf(block))}
 					{#if Printed}<Printed {session} {step} {block} printed={printed.get(n)} />{/if}
 				{/each}
 				{#each checksOf(step) as check, n (n)}

@@ -7,7 +7,7 @@
 </script>
 
 <span class="mark" aria-hidden="true">
-	<span class="key">{index + 1}</span><span class="circle" class:chosen={isChosen}></span>
+	<span class="key">{index + 1}</span><span class={['circle', { chosen: isChosen }]}></span>
 </span>
 
 <style>

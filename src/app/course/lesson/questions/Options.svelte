@@ -29,9 +29,9 @@
 <div class="options" role="group" aria-label={label} data-answers>
 	{#each order as index, i (index)}
 		<button aria-pressed={chosen === index} onclick={() => pick(index)} onkeydown={digit}>
-			<AnswerMark index={i} isChosen={chosen === index} /><span {...text}
-				>{@html tiePunctuation(choices[index]!.html)}</span
-			>
+			<AnswerMark index={i} isChosen={chosen === index} /><span {...text}>
+				{@html tiePunctuation(choices[index]!.html)}
+			</span>
 		</button>
 	{/each}
 </div>

@@ -94,16 +94,15 @@
 			<h2 {...ownText()}>{@html tiePunctuation(ask)}</h2>
 			<Options text={ownText()} label={t.before} {choices} {order} pick={(choice) => void saveAnswer(choice)} />
 			<p class="pass">
-				{block.point ? t.orPoint : t.notScored}<button class="button ghost small" onclick={() => void saveAnswer(-1)}
-					>{t.skip}</button
-				>
+				{block.point ? t.orPoint : t.notScored}<button class="button ghost small" onclick={() => void saveAnswer(-1)}>
+					{t.skip}
+				</button>
 			</p>
 		</section>
 	{:else}
 		{#if isShrunk}<DoneLine icon="flag" html={ask} onopen={onopen!} />{/if}
 		<section
-			class="kept"
-			class:right={kind === 'right'}
+			class={['kept', { right: kind === 'right' }]}
 			hidden={isShrunk}
 			tabindex="-1"
 			aria-label={title}

@@ -80,7 +80,7 @@
 			size={undefined}
 		/>
 	</div>
-	<div class="line" class:failed={isAtFailure}>
+	<div class={['line', { failed: isAtFailure }]}>
 		<span class="time">{t.elapsed(seconds)}</span>
 		<!-- The list has said it all, so captions are only read out to somebody who steps through them. -->
 		<p aria-live={player.isPlaying || player.isOver ? 'off' : 'polite'}>

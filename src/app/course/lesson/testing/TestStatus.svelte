@@ -65,9 +65,9 @@
 <div id="test-status" tabindex="-1">
 	{#if t && isCopy}
 		<p><b>{t.copy}</b> {@html say}</p>
-		<button class="button primary" aria-disabled={session.phase !== 'live'} onclick={() => void go('back')}
-			>{t.back}</button
-		>
+		<button class="button primary" aria-disabled={session.phase !== 'live'} onclick={() => void go('back')}>
+			{t.back}
+		</button>
 	{:else if t && !lessonNav.isSimulated}
 		<p>{t.untested}</p>
 		<ul>

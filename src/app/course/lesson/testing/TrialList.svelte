@@ -35,8 +35,8 @@
 
 <ol bind:this={element}>
 	{#each trials as trial, index (index)}
-		{@const result = resultText(trial, t)}
-		{@const report = trial.verdict === 'failed' ? say : ''}
+		{const result = $derived(resultText(trial, t))}
+		{const report = $derived(trial.verdict === 'failed' ? say : '')}
 		<li data-trial={index < playing ? trial.verdict : index === playing ? 'now' : 'coming'}>
 			<!-- Only styles change while the film plays, so that screen readers don't repeat the list. -->
 			<span class="mark" aria-hidden="true">

@@ -57,10 +57,9 @@
 
 {#if isShrunk}<DoneLine icon="check" html={block.html} onopen={onopen!} />{/if}
 <div
-	class="block turn"
+	class={['block turn', { done: isDone }]}
 	hidden={isShrunk}
 	data-done={isDone ? '' : undefined}
-	class:done={isDone}
 	role="group"
 	aria-label={t.title}
 	data-next={isNext && !isRevealed ? t.title : undefined}
@@ -68,16 +67,19 @@
 	<div class="top">
 		<strong>{t.title}</strong>
 		{#if change}
-			{@const { machine, path } = change.change}
+			{const { machine, path } = $derived(change.change)}
 			<button
 				class="place"
 				aria-label={t.file(shortPath(path), machine)}
-				onclick={() => session.files.open(machine, path)}>{shortPath(path)}</button
+				onclick={() => session.files.open(machine, path)}
 			>
+				{shortPath(path)}
+			</button>
 		{/if}
 		{#each new Set(commands.map(({ command }) => command.node)) as machine (machine)}
-			<button class="place" aria-label={t.terminal(machine)} onclick={() => app.openTerminal(machine)}>{machine}</button
-			>
+			<button class="place" aria-label={t.terminal(machine)} onclick={() => app.openTerminal(machine)}>
+				{machine}
+			</button>
 		{/each}
 		<span class="state">
 			{#if isDone}
@@ -87,9 +89,9 @@
 		</span>
 	</div>
 	<Prose html={block.html} />
-	<button class="reveal" aria-expanded={isRevealed} onclick={() => (session.notes.revealed[id] = !isRevealed)}
-		>{(isRevealed ? t.hide : t.show)[kind]}</button
-	>
+	<button class="reveal" aria-expanded={isRevealed} onclick={() => (session.notes.revealed[id] = !isRevealed)}>
+		{(isRevealed ? t.hide : t.show)[kind]}
+	</button>
 </div>
 {#if isRevealed}
 	<div class="cards" hidden={isShrunk}>

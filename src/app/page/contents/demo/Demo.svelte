@@ -120,13 +120,13 @@
 	onkeydown={(event) => player && !touched && LIVE.loaded!.handleFilmKey(event, player)}
 	{@attach watch}
 >
-	<div class="picture" class:live={isLive} aria-busy={touched && !isLive} bind:this={picture}>
+	<div class={['picture', { live: isLive }]} aria-busy={touched && !isLive} bind:this={picture}>
 		{#if touched && TOY.current}
 			<TOY.current.default first={touched.machine} rows={touched.rows} {isSeen} onready={() => void goLive()} />
 		{/if}
 		{#if isLive}<!-- The live swarm has the picture to itself. -->
 		{:else if player}
-			{@const { Screen } = LIVE.loaded!}
+			{const { Screen } = $derived(LIVE.loaded!)}
 			<Screen
 				scene={player.scene}
 				language={settings.language}
@@ -141,11 +141,11 @@
 			{#each Object.entries(still.screens) as [form, html] (form)}<div class="still {form}">{@html html}</div>{/each}
 		{/if}
 		{#if !isLive}
-			<button class="touch" class:whole={!settings.asText} onclick={touch}
-				><span class:visually-hidden={!settings.asText && player && player.shot.diagram !== 'replicas'}
-					>{touched ? t.toy.starting : t.toy.invite}</span
-				></button
-			>
+			<button class={['touch', { whole: !settings.asText }]} onclick={touch}>
+				<span class={{ 'visually-hidden': !settings.asText && player && player.shot.diagram !== 'replicas' }}>
+					{touched ? t.toy.starting : t.toy.invite}
+				</span>
+			</button>
 		{/if}
 	</div>
 	<div class="actions">
@@ -158,7 +158,7 @@
 	</div>
 	<div class="controls" hidden={isLive}>
 		{#if player && !isLive}
-			{@const { Controls } = LIVE.loaded!}
+			{const { Controls } = $derived(LIVE.loaded!)}
 			<Controls {player} hasSpeed={false} />
 		{/if}
 	</div>

@@ -81,8 +81,7 @@
 
 {#if isReady}
 	<div
-		class="toy"
-		class:pinned={rows && !settings.asText}
+		class={['toy', { pinned: rows && !settings.asText }]}
 		style:--rows-top={rows && `${rows.top}px`}
 		style:--rows-height={rows && `${rows.height + VISITORS_HEIGHT}px`}
 	>

@@ -5,7 +5,7 @@
 	const settings = useSettings();
 </script>
 
-<section class:touch={settings.touch} id="diagram" aria-label={settings.t.pane.diagram}></section>
+<section class={{ touch: settings.touch }} id="diagram" aria-label={settings.t.pane.diagram}></section>
 
 <style>
 	section {

@@ -77,7 +77,7 @@
 	});
 </script>
 
-<div class="narrow" class:landscape={settings.layout === 'landscape' && !isEnlarged} data-front={front}>
+<div class={['narrow', { landscape: settings.layout === 'landscape' && !isEnlarged }]} data-front={front}>
 	{#if areas.includes('diagram') && !isTerminalWhole}
 		<div class="stage">
 			{#if views}
@@ -91,8 +91,9 @@
 							aria-label={sizeLabel}
 							title={sizeLabel}
 							onclick={() => (workspace.area = isEnlarged ? below : 'diagram')}
-							><Icon name={isEnlarged ? 'shrink' : 'expand'} /></button
 						>
+							<Icon name={isEnlarged ? 'shrink' : 'expand'} />
+						</button>
 					{/if}
 				</views.Explanation>
 			{:else}
@@ -105,7 +106,7 @@
 		{#if session.preview && !session.stopped && front !== 'terminal'}<CatchUpBar {session} />{/if}
 		<!-- Keep the terminal laid out behind the other panes, because running programs depend on its size. -->
 		{#if hasTerminal}
-			<div class="terminals" class:small={isTerminalSmall} class:behind={front !== 'terminal' && !isTerminalSmall}>
+			<div class={['terminals', { small: isTerminalSmall, behind: front !== 'terminal' && !isTerminalSmall }]}>
 				{#if terminal}{@render terminal()}{:else}<TerminalPane {session} />{/if}
 			</div>
 		{/if}

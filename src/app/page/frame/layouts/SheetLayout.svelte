@@ -31,14 +31,16 @@
 
 <div class="sheets">
 	{#if lesson && !workspace.enlarged}
-		<div class="sheet" class:folded>
+		<div class={['sheet', { folded }]}>
 			{@render lesson()}
 			<button
 				class="icon-button fold"
 				aria-label={folded ? t.unfold : t.fold}
 				aria-expanded={!folded}
-				onclick={() => (folded = !folded)}><span><Icon name="chevron-down" /></span></button
+				onclick={() => (folded = !folded)}
 			>
+				<span><Icon name="chevron-down" /></span>
+			</button>
 		</div>
 	{/if}
 	{#if hasBoth}<Workbench {session} {views} />{:else}<PaneSwitcher {session} {views} />{/if}

@@ -15,6 +15,7 @@
 	}
 </script>
 
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the clicks come from the buttons inside) -->
 <div class="small-time-bar" bind:this={bar} onclickcapture={passFocus}>
 	{#if views && workspace.isOpen('timeline')}
 		<views.Controls {session} compact onclose={() => workspace.setOpen('timeline', false)} />

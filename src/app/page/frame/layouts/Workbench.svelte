@@ -61,7 +61,7 @@
 	});
 </script>
 
-<div class="bench" class:terminal-only={workspace.enlarged === 'terminal'} bind:contentRect={box}>
+<div class={['bench', { 'terminal-only': workspace.enlarged === 'terminal' }]} bind:contentRect={box}>
 	{#if placesEditor && box && session.files.isOpen && workspace.enlarged !== 'diagram'}
 		<div class="editor"><EditorBeside {session} room={box.width} /></div>
 	{/if}
@@ -91,13 +91,13 @@
 				{#if views && timeBar.isDue}
 					<views.Controls {session} {compact} hasSkip={false} />
 				{:else}
-					<div class="awaited time" class:compact class:as-text={settings.asText && !compact} id="time"></div>
+					<div class={['awaited time', { compact, 'as-text': settings.asText && !compact }]} id="time"></div>
 				{/if}
 			</div>
 		{/if}
 	</div>
 	{#if workspace.enlarged !== 'diagram'}
-		<div class="divider" class:ruled={workspace.enlarged}>
+		<div class={['divider', { ruled: workspace.enlarged }]}>
 			{#if !workspace.enlarged}
 				<Separator
 					orientation="horizontal"

@@ -48,8 +48,10 @@
 				onclick={() => {
 					stopCommand(session, machine);
 					leave();
-				}}>{settings.t.command.stop}</button
+				}}
 			>
+				{settings.t.command.stop}
+			</button>
 		{/if}
 		<button
 			class="icon-button"
@@ -58,8 +60,10 @@
 			onclick={() => {
 				isClosed = true;
 				leave();
-			}}><Icon name="cross" size={14} /></button
+			}}
 		>
+			<Icon name="cross" size={14} />
+		</button>
 	</div>
 {/if}
 

@@ -40,9 +40,9 @@
 
 {#if showsOutput}<ErrorOffer {session} {machine} />{/if}
 {#if offer}
-	<button class="button small insert" onclick={insertToken}
-		><span class="label">{offer.label}</span><span class="key" aria-hidden="true">F2</span></button
-	>
+	<button class="button small insert" onclick={insertToken}>
+		<span class="label">{offer.label}</span><span class="key" aria-hidden="true">F2</span>
+	</button>
 {/if}
 
 <style>

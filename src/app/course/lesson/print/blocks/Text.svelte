@@ -8,7 +8,7 @@
 {#if block.type === 'output'}
 	<pre>{block.text}</pre>
 {:else}
-	<div class="prose" class:note={block.type === 'note'}>{@html block.html}</div>
+	<div class={['prose', { note: block.type === 'note' }]}>{@html block.html}</div>
 {/if}
 
 <style>
