@@ -18,7 +18,8 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 	const finished = goals.getByText(words.goals.lessonDone);
 	await goals.waitFor();
 	await run(`. staff/.env; export TEA_A TEA_B; ${DEPLOY.replace('prod', 'dev')}`);
-	await run(`${DEPLOY}; docker service rm staff_redis`);
+	// Don't remove redis, because the page would soon replace the test's result with an offer to go back.
+	await run(`${DEPLOY}; docker service update -d --network-rm staff_default staff_redis`);
 	await page.evaluate(() => window.swarmlab.speed(10));
 	await goals.getByText('To take a vote on port 8091').waitFor();
 	await page.evaluate(() => window.swarmlab.speed(1));
