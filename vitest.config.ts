@@ -30,6 +30,8 @@ export default defineConfig({
 		maxWorkers: '100%',
 		// Load the simulation only once per process. Tests must restore any global or module state that they change.
 		isolate: false,
+		// Node's own localStorage prints a warning whenever the page's code looks for one.
+		execArgv: ['--no-webstorage'],
 		// Cache compiled modules, because compiling the simulation would dominate short runs.
 		fsModuleCache: true,
 		sequence: { sequencer: LongestFirst },

@@ -7,7 +7,7 @@ import { filesIn } from '../site/file-list.ts';
 import { InputError } from '../site/input-error.ts';
 import { repositoryAround } from '../site/repository.ts';
 import { isInProject } from './project.ts';
-import { COPY, pagesWorkflow, updatedWorkflow } from './site-workflow.ts';
+import { COPY, hasOldNode, pagesWorkflow, updatedWorkflow } from './site-workflow.ts';
 import { shownPath } from '../site/shown-path.ts';
 
 const WORKFLOWS = '.github/workflows';
@@ -34,9 +34,14 @@ export function setUpPages(paths: readonly string[], withCourse: boolean): strin
 	const zip = zipPackage();
 	mkdirSync(folder, { recursive: true });
 	writeFileSync(copy, zip);
-	const updated = existsSync(workflow) ? updatedWorkflow(readFileSync(workflow, 'utf8'), text) : text;
-	if (updated === undefined)
-		return `Updated ${copy}.\n${workflow} has other lessons or your own changes, so it stays as it is. To get a new one, delete it and run this again.\n`;
+	const saved = existsSync(workflow) ? readFileSync(workflow, 'utf8') : text;
+	const updated = updatedWorkflow(saved, text);
+	if (updated === undefined) {
+		const advice = hasOldNode(saved)
+			? 'Set `node-version: 26` in it, because Swarmlab needs Node.js 26 or newer.\n'
+			: '';
+		return `Updated ${copy}.\n${workflow} has other lessons or your own changes, so it stays as it is. To get a new one, delete it and run this again.\n${advice}`;
+	}
 	writeFileSync(workflow, updated);
 	return `Wrote ${workflow}, and ${copy} with the Swarmlab that it runs.
 1. In your repository on GitHub, open Settings > Pages, and choose "GitHub Actions" as the source.

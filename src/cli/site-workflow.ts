@@ -45,6 +45,9 @@ export function updatedWorkflow(saved: string, current: string): string | undefi
 	return saved.includes('\r\n') ? current.replaceAll('\n', '\r\n') : current;
 }
 
+/** Returns true if a workflow asks for a version of Node.js that's too old for Swarmlab. */
+export const hasOldNode = (workflow: string): boolean => Number(/node-version: *['"]?(\d+)/.exec(workflow)?.[1]) < 26;
+
 /**
  * Generates the GitHub Pages workflow for an author's repository.
  * @param words the arguments for `swarmlab site`

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
-import { pagesWorkflow, updatedWorkflow } from '../../src/cli/site-workflow.ts';
+import { hasOldNode, pagesWorkflow, updatedWorkflow } from '../../src/cli/site-workflow.ts';
 
 /** The first version of each action that runs on Node.js 24. */
 const OLDEST: Record<string, number> = {
@@ -44,9 +44,18 @@ it('upgrades a workflow that lacks the repository', () => {
 	const old = now
 		.replace(/ +- name: Say how[^]*?(?= {6}- name: Write)/, '')
 		.replace(/ +SWARMLAB_REPOSITORY: .*\n/, '')
-		.replace(/ --repository \S+/, '');
+		.replace(/ --repository \S+/, '')
+		.replace('node-version: 26', 'node-version: 24');
 	expect(old).not.toMatch(/REPOSITORY|::error/);
 	expect(updatedWorkflow(old, now)).toBe(now);
+});
+
+it('moves a workflow to Node.js 26, and notices an older version in an edited one', () => {
+	const now = pagesWorkflow(['./lessons']);
+	const withNode = (version: string): string => now.replace('node-version: 26', `node-version: ${version}`);
+	expect(updatedWorkflow(withNode('24'), now)).toBe(now);
+	const versions = ['22', "'24.x'", '26', '28', 'lts/*'];
+	expect(versions.filter((version) => hasOldNode(withNode(version)))).toEqual(['22', "'24.x'"]);
 });
 
 interface Job {

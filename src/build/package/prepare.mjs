@@ -1,5 +1,5 @@
 // npm's `prepare` script. Builds the package when it's packed or installed from git. npm also runs it after `npm ci` in
-// a clone, where it does nothing.
+// a clone, where it only checks the version of Node.js.
 import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -21,6 +21,11 @@ function removeLinkToClone() {
 	mkdirSync(place);
 }
 
+if (parseInt(process.versions.node) < 26) {
+	console.error(`Swarmlab needs Node.js 26 or newer, but this is ${process.versions.node}.`);
+	process.exit(1);
+}
+
 const isGlobalFromGit = isGlobal && basename(process.cwd()).startsWith('git-clone');
 // Only the nested `npm install` sets this variable. Skip that run, because the outer npm runs this script again before
 // packing.
@@ -31,10 +36,6 @@ const isNpxInClone = env.npm_command === 'exec' && realpathSync(env.npm_config_l
 
 if (env.npm_package_resolved && !isTooEarly && !isNpxInClone) {
 	if (isGlobalFromGit) removeLinkToClone();
-	if (parseInt(process.versions.node) < 26) {
-		console.error(`Swarmlab needs Node.js 26 or newer, but this is ${process.versions.node}.`);
-		process.exit(1);
-	}
 	if (!existsSync('node_modules/tsx')) {
 		const here = ['--global=false', '--location=project', '--prefix=.'];
 		node(env.npm_execpath, 'ci', ...here, '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund');

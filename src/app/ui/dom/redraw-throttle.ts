@@ -22,7 +22,7 @@ export class RedrawThrottle {
 		if (this.timer !== undefined) return;
 		const delay = this.nextAt - performance.now();
 		if (delay <= 0 && !isExpensive) void this.measure();
-		else this.timer = setTimeout(() => void this.measure(), delay);
+		else this.timer = setTimeout(() => void this.measure(), Math.max(0, delay));
 	}
 
 	/** Runs any pending redraw immediately. */
