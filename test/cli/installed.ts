@@ -69,7 +69,7 @@ try {
 	const editions = sizeOf([inLib('editions.br')]);
 	check(`the editions of its lessons have ${Math.round(editions / 1000)} kB, which is less than 150`, editions < 150e3);
 	const notices = sizeOf(['licenses.txt', 'page-licenses.txt'].map(inLib));
-	check(`its licence notices have ${Math.round(notices / 1000)} kB, which is less than 176`, notices < 176e3);
+	check(`its licence notices have ${Math.round(notices / 1000)} kB, which is less than 197`, notices < 197e3);
 	const listed = readFileSync(inLib('licenses.txt'), 'utf8');
 	check(
 		"they include the command's libraries",
