@@ -1,4 +1,6 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import Docker from 'dockerode';
@@ -115,6 +117,32 @@ describe('dockerode', () => {
 		await ended;
 		expect(text).toBe('grüße\n');
 		expect((await exec.inspect()).ExitCode).toBe(0);
+	});
+
+	test("attaches to a container's input and output", async () => {
+		const container = await docker.createContainer({ Image: 'alpine', Cmd: ['cat'], OpenStdin: true, StdinOnce: true });
+		const stream = await container.attach({ hijack: true, stream: true, stdin: true, stdout: true });
+		await container.start();
+		const output = new PassThrough();
+		docker.modem.demuxStream(stream, output, output);
+		const ended = once(stream, 'end');
+		stream.end('hello\n');
+		await ended;
+		expect(String(output.read())).toBe('hello\n');
+	});
+
+	test('starts an exec whose body arrives after its headers', async () => {
+		const exec = await docker.getContainer('sleeper').exec({ Cmd: ['cat'], AttachStdin: true, AttachStdout: true });
+		const socket = connect(served.socket('mgr1'));
+		const head =
+			'Host: docker\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Type: application/json\r\nContent-Length: 2';
+		socket.write(`POST /exec/${exec.id}/start HTTP/1.1\r\n${head}\r\n\r\n`);
+		// After a round trip, the server has read the headers.
+		await docker.ping();
+		socket.write('{}');
+		expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 101 /);
+		socket.end('hello\n');
+		expect((await socket.toArray()).join('')).toContain('hello\n');
 	});
 
 	test('creates, filters and removes networks, volumes, secrets and configs', async () => {

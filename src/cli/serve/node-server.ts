@@ -85,11 +85,9 @@ export class NodeServer {
 	}
 
 	private onRequest(request: IncomingMessage, response: ServerResponse): void {
-		const parts: Buffer[] = [];
-		const hasStdin = isAttach(request);
-		const start = (): void => {
+		this.readBody(request, (sent) => {
 			const client = plainConnection(request, response);
-			this.handle(request, Buffer.concat(parts), client, (answer) => {
+			this.handle(request, sent, client, (answer) => {
 				if (answer.status === 0) return void request.socket.destroy();
 				const { headers } = answer;
 				response.sendDate = false;
@@ -111,25 +109,14 @@ export class NodeServer {
 				response.end(body);
 				this.pace.wrote?.();
 			});
-		};
-		if (hasStdin) return start();
-		request.on('data', (bytes: Buffer) => {
-			parts.push(bytes);
-			this.pace.received?.();
 		});
-		request.on('end', start);
 	}
 
-	/** Handles an upgrade. Node's parser stops after the headers, so the request's body is still in the connection. */
+	/** Handles an upgrade. `head` is what the client has already sent after the request's body. */
 	private upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-		const wanted = Number(request.headers['content-length'] ?? 0);
-		let received = head;
 		socket.on('error', () => socket.destroy());
-		const start = (): void => {
-			socket.off('data', more);
-			socket.pause();
-			const client = upgradedConnection(socket, received.subarray(wanted));
-			this.handle(request, received.subarray(0, wanted), client, (answer) => {
+		this.readBody(request, (sent) => {
+			this.handle(request, sent, upgradedConnection(socket, head), (answer) => {
 				if (answer.status === 0) return void socket.destroy();
 				const headers: Record<string, string> = { ...answer.headers, Date: this.date() };
 				const isStream = answer.stream !== undefined;
@@ -141,13 +128,18 @@ export class NodeServer {
 				if (!isStream) socket.end(body);
 				this.pace.wrote?.();
 			});
-		};
-		const more = (bytes: Buffer): void => {
-			received = Buffer.concat([received, bytes]);
-			if (received.length >= wanted) start();
-		};
-		socket.on('data', more);
-		if (received.length >= wanted) start();
+		});
+	}
+
+	/** Calls back with the whole body. If the body is a container's stdin, it calls back at once, without it. */
+	private readBody(request: IncomingMessage, done: (body: Buffer) => void): void {
+		if (isAttach(request)) return done(Buffer.alloc(0));
+		const parts: Buffer[] = [];
+		request.on('data', (bytes: Buffer) => {
+			parts.push(bytes);
+			this.pace.received?.();
+		});
+		request.on('end', () => done(Buffer.concat(parts)));
 	}
 
 	/** Runs the request in a process of the simulation, then passes the response's stream in both directions. */
