@@ -47,7 +47,7 @@ function planter(choices: Iterator<number, undefined>): { text(field: string): s
 
 async function check(runs: number, leaksOf: (text: (field: string) => string) => Promise<string>): Promise<void> {
 	const planted: string[] = [];
-	const choices = fc.noShrink(fc.noBias(fc.iterator(fc.nat(9999))));
+	const choices = fc.noShrink(fc.noBias(fc.iterator(fc.nat(9999), { minLength: Infinity })));
 	await fc.assert(
 		fc.property(choices, async (stream) => {
 			const { text, fields } = planter(stream);

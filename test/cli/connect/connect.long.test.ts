@@ -63,7 +63,7 @@ test('a terminal runs lines on its machine as they are typed, and all tabs see i
 	await expect.poll(() => tab.printed['mgr1']).toMatch(/17 91\r\n[^]*mgr1 it is\r\n/);
 	// Check that output streams while a program runs, and that Ctrl+C stops the program.
 	// A single process both prints and waits, because bash can miss a Ctrl+C between two commands.
-	await tab.type('mgr1', `node -p "setTimeout(Date, 1e6), 'begun' + 2"; echo not reached$((1+1))\r`);
+	await tab.type('mgr1', `node -e "setTimeout(Date, 1e6), console.log('begun' + 2)"; echo not reached$((1+1))\r`);
 	await expect.poll(() => tab.printed['mgr1']).toContain('begun2\r\n');
 	await expect.poll(() => JSON.stringify(tab.heard)).toContain('"type":"command"');
 	await tab.type('mgr1', '\x03');
