@@ -90,7 +90,7 @@ export default defineConfig({
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
 			// Don't warn about slow plugins. Compiling Svelte and the worker always takes most of the time.
-			checks: { pluginTimings: false },
+			checks: { bundlerTimings: false },
 			output: {
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({

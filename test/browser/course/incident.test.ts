@@ -47,8 +47,9 @@ describe('an incident', () => {
 		await page.getByText(en.variant(2)).waitFor();
 		await press(page, en.fixed);
 		await page.locator('#diagnosis:focus').waitFor();
-		expect(await axe(page)).toEqual([]);
+		// Look before `axe` reduces the motion, because the tests' film then stays on top of the time bar.
 		expect(await page.getByRole('button', { name: enPage.time.timeline }).isDisabled()).toBe(true);
+		expect(await axe(page)).toEqual([]);
 		await press(page, 'Every node had as many replicas as it was allowed');
 		await page.getByText(en.diagnosis.right).waitFor();
 		await page.locator('#debrief:focus').waitFor();
