@@ -62,13 +62,16 @@ export async function hostOver(directory: string, line: Line): Promise<Host> {
 		response.setHeader('content-type', type);
 		const begin = performance.now() + line.latencyMs;
 		freeAt = Math.max(freeAt, begin) + (line.bytesPerMs === 0 ? 0 : content.length / line.bytesPerMs);
-		setTimeout(() => {
-			sentAt = performance.now();
-			if (!FOR_OFFLINE.test(path)) sent.push({ at: Date.now(), bytes: content.length });
-			// Without caching, Chromium would request the icon again at each step.
-			const cache = path.includes('favicon') ? 'max-age=600' : 'no-store';
-			response.writeHead(200, { 'cache-control': cache, ...encoding }).end(content);
-		}, freeAt - performance.now());
+		setTimeout(
+			() => {
+				sentAt = performance.now();
+				if (!FOR_OFFLINE.test(path)) sent.push({ at: Date.now(), bytes: content.length });
+				// Without caching, Chromium would request the icon again at each step.
+				const cache = path.includes('favicon') ? 'max-age=600' : 'no-store';
+				response.writeHead(200, { 'cache-control': cache, ...encoding }).end(content);
+			},
+			Math.max(0, freeAt - performance.now())
+		);
 	})
 		.listen(0, '127.0.0.1')
 		.unref();
