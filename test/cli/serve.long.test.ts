@@ -15,6 +15,9 @@ let docker: Docker;
 beforeAll(async () => {
 	nodes = await served.ready();
 	docker = new Docker({ socketPath: served.socket('mgr1') });
+	await docker.pull('alpine').then((stream: NodeJS.ReadableStream) => {
+		return new Promise((resolve) => docker.modem.followProgress(stream, resolve));
+	});
 }, 120_000);
 afterAll(async () => {
 	await served.stop();
@@ -100,9 +103,6 @@ describe('dockerode', () => {
 	});
 
 	test('exchanges input and output with a program through exec', async () => {
-		await docker.pull('alpine').then((stream: NodeJS.ReadableStream) => {
-			return new Promise((resolve) => docker.modem.followProgress(stream, resolve));
-		});
 		const container = await docker.createContainer({ Image: 'alpine', Cmd: ['sleep', '1000'], name: 'sleeper' });
 		await container.start();
 		const exec = await container.exec({ Cmd: ['cat'], AttachStdin: true, AttachStdout: true });
@@ -132,7 +132,9 @@ describe('dockerode', () => {
 	});
 
 	test('starts an exec whose body arrives after its headers', async () => {
-		const exec = await docker.getContainer('sleeper').exec({ Cmd: ['cat'], AttachStdin: true, AttachStdout: true });
+		const container = await docker.createContainer({ Image: 'alpine', Cmd: ['sleep', '1000'] });
+		await container.start();
+		const exec = await container.exec({ Cmd: ['cat'], AttachStdin: true, AttachStdout: true });
 		const socket = connect(served.socket('mgr1'));
 		const head =
 			'Host: docker\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Type: application/json\r\nContent-Length: 2';

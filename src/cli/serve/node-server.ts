@@ -112,7 +112,7 @@ export class NodeServer {
 		});
 	}
 
-	/** Handles an upgrade. `head` is what the client has already sent after the request's body. */
+	/** Handles a request that turns its connection into a raw stream. `head` is the part that has already arrived. */
 	private upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
 		socket.on('error', () => socket.destroy());
 		this.readBody(request, (sent) => {
@@ -131,7 +131,7 @@ export class NodeServer {
 		});
 	}
 
-	/** Calls back with the whole body. If the body is a container's stdin, it calls back at once, without it. */
+	/** Reads a request's body, and passes it to `done`. A container's stdin is streamed later, so it counts as empty. */
 	private readBody(request: IncomingMessage, done: (body: Buffer) => void): void {
 		if (isAttach(request)) return done(Buffer.alloc(0));
 		const parts: Buffer[] = [];

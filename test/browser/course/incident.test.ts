@@ -47,7 +47,7 @@ describe('an incident', () => {
 		await page.getByText(en.variant(2)).waitFor();
 		await press(page, en.fixed);
 		await page.locator('#diagnosis:focus').waitFor();
-		// Look before `axe` reduces the motion, because the tests' film then stays on top of the time bar.
+		// Check the button first. `axe` turns on reduced motion, and a film that ends meanwhile keeps covering the time bar.
 		expect(await page.getByRole('button', { name: enPage.time.timeline }).isDisabled()).toBe(true);
 		expect(await axe(page)).toEqual([]);
 		await press(page, 'Every node had as many replicas as it was allowed');

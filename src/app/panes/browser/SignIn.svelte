@@ -1,5 +1,6 @@
 <!-- @component The login prompt for HTTP Basic authentication in the Browser tab. -->
 <script lang="ts">
+	import { untrack } from 'svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { WEB_TEXTS } from './texts.ts';
 
@@ -23,7 +24,7 @@
 	/** Focuses the field, unless the learner has moved the focus out of the Browser tab. */
 	function takeFocus(field: HTMLElement): void {
 		if (document.activeElement?.contains(field) || field.closest('.web')?.contains(document.activeElement))
-			field.focus();
+			untrack(() => field.focus());
 	}
 </script>
 

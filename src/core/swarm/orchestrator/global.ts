@@ -7,7 +7,7 @@ import { isAfter, isBefore } from '../task-state.ts';
 import { isTaskDirty } from './dirty.ts';
 import { RestartSupervisor } from './restart.ts';
 import { removeTasksOfService } from './service-removal.ts';
-import { groupBy, type Slot } from './slot.ts';
+import type { Slot } from './slot.ts';
 import { defaultCluster, isGlobal, isInvalidNode, newTask, describeTasks } from './task.ts';
 import { checkTasks } from './task-init.ts';
 import { UpdateSupervisor } from './update.ts';
@@ -190,7 +190,7 @@ class GlobalOrchestrator {
 
 	private updatableByNode(tasks: readonly Task[], service: Service): Map<string, Slot> {
 		const living = new Map<string, Slot>();
-		for (const [nodeId, slot] of groupBy(tasks, (task) => task.nodeId ?? '')) {
+		for (const [nodeId, slot] of Map.groupBy(tasks, (task) => task.nodeId ?? '')) {
 			const updatable = this.restarts.updatableTasks(slot, service);
 			if (updatable.length > 0) living.set(nodeId, updatable);
 		}

@@ -5,7 +5,7 @@ import type { Change, WriteTx } from '../store/store.ts';
 import { isAfter, isAtMost } from '../task-state.ts';
 import { RestartSupervisor } from './restart.ts';
 import { removeTasksOfService } from './service-removal.ts';
-import { freeSlots, groupBy, scaleDownOrder, type Slot } from './slot.ts';
+import { freeSlots, scaleDownOrder, type Slot } from './slot.ts';
 import { defaultCluster, isInvalidNode, isReplicated, newTask, describeTasks } from './task.ts';
 import { checkTasks } from './task-init.ts';
 import { UpdateSupervisor } from './update.ts';
@@ -172,7 +172,7 @@ class ReplicatedOrchestrator {
 	private partitionSlots(tx: WriteTx, service: Service): { living: Map<number, Slot>; dead: Map<number, Slot> } {
 		const living = new Map<number, Slot>();
 		const dead = new Map<number, Slot>();
-		for (const [number, slot] of groupBy(tx.tasksOfService(service.id), (task) => task.slot)) {
+		for (const [number, slot] of Map.groupBy(tx.tasksOfService(service.id), (task) => task.slot)) {
 			const updatable = this.restarts.updatableTasks(slot, service);
 			if (updatable.length > 0) living.set(number, updatable);
 			else dead.set(number, slot);

@@ -13,16 +13,6 @@ export function slotKey(task: Pick<Task, 'slot' | 'nodeId'>, service: Service | 
 	return service?.spec.global || service?.spec.globalJob ? `node ${task.nodeId ?? ''}` : `slot ${task.slot}`;
 }
 
-export function groupBy<K>(tasks: readonly Task[], key: (task: Task) => K): Map<K, Task[]> {
-	const groups = new Map<K, Task[]>();
-	for (const task of tasks) {
-		const group = groups.get(key(task));
-		if (group) group.push(task);
-		else groups.set(key(task), [task]);
-	}
-	return groups;
-}
-
 /**
  * Returns the tasks in a slot that an update must consider, or an empty list if the slot is dead.
  *

@@ -4,7 +4,7 @@ import type { Service, Task } from '../objects.ts';
 import type { WriteTx } from '../store/store.ts';
 import { isAfter } from '../task-state.ts';
 import { startNow, type RestartSupervisor } from './restart.ts';
-import { groupBy, slotKey } from './slot.ts';
+import { slotKey } from './slot.ts';
 import { restartDelayMs, statusTimeMs, timeMs } from './task.ts';
 
 /**
@@ -40,7 +40,7 @@ export function checkTasks(
 		else trace.because(lastChangeOf(trace, task.id), () => startNow(tx, task.id));
 	}
 	const serviceOf = new Map(own.map(({ task, service }) => [task.id, service]));
-	const bySlot = groupBy(
+	const bySlot = Map.groupBy(
 		own.map(({ task }) => task),
 		(task) => `${task.serviceId ?? ''} ${slotKey(task, serviceOf.get(task.id))}`
 	);

@@ -17,7 +17,7 @@ import { startGlobalOrchestrator } from '../../../../src/core/swarm/orchestrator
 import { startJobsOrchestrator } from '../../../../src/core/swarm/orchestrator/jobs.ts';
 import { startReplicatedOrchestrator } from '../../../../src/core/swarm/orchestrator/replicated.ts';
 import { RestartSupervisor } from '../../../../src/core/swarm/orchestrator/restart.ts';
-import { groupBy, type Slot } from '../../../../src/core/swarm/orchestrator/slot.ts';
+import type { Slot } from '../../../../src/core/swarm/orchestrator/slot.ts';
 import { startTaskReaper } from '../../../../src/core/swarm/orchestrator/task-reaper.ts';
 import { UpdateSupervisor } from '../../../../src/core/swarm/orchestrator/update.ts';
 import { startScheduler } from '../../../../src/core/swarm/scheduler/scheduler.ts';
@@ -312,7 +312,7 @@ class Play {
 				const { updateStatus: _, ...stored } = service;
 				const wanted = store.tasksOfService(service.id).filter((task) => isAtMost(task.desiredState, 'RUNNING'));
 				// If all tasks have been shut down, reuse the slots from the previous call, as SwarmKit's test does.
-				if (wanted.length > 0) slots = rng.shuffle([...groupBy(wanted, (task) => task.slot).values()]);
+				if (wanted.length > 0) slots = rng.shuffle([...Map.groupBy(wanted, (task) => task.slot).values()]);
 				else slots = rng.shuffle(slots.map((slot) => slot.map(({ id }) => store.get('task', id)!)));
 				updates.update({ ...stored, spec: spec(stored.spec) }, slots);
 			};

@@ -61,8 +61,11 @@
 		class={[
 			'control recedes',
 			move.kind,
-			{ shown: isAtRest || isPointed || owners.includes(pointed.owner), pointed: isPointed },
-			{ repair: move.kind === 'heal' || (move.kind === 'power' && move.turnsOn) }
+			{
+				shown: isAtRest || isPointed || owners.includes(pointed.owner),
+				pointed: isPointed,
+				repair: move.kind === 'heal' || (move.kind === 'power' && move.turnsOn)
+			}
 		]}
 		transform={translate({ x, y })}
 		data-mark="control {key}"
