@@ -46,6 +46,8 @@ export interface EngineContext {
 	readonly era: Era;
 	readonly rng: Rng;
 	readonly events: Events;
+	/** How long a stand-in takes to start listening, in ms. */
+	readonly standInStartMs: number;
 	readonly registry: Registry;
 	/** The address and trust settings that this machine uses to contact registries. */
 	readonly registryClient: RegistryClient;

@@ -72,6 +72,8 @@ export interface EngineOptions {
 	readonly era: Era;
 	readonly rng: Rng;
 	readonly registry: Registry;
+	/** How long a stand-in takes to start listening, in ms (default 0). */
+	readonly standInStartMs?: number;
 	/** Engine labels, as set by `dockerd --label`. */
 	readonly labels?: readonly string[];
 	/** True if the machine has swarm state on disk. */
@@ -329,7 +331,7 @@ export class Engine {
 
 	private createDaemon(config: DaemonConfig, era: Era): Daemon {
 		const { sim, scope: machineScope, net, host, files, registry, disk, commands, nextRequest } = this.options;
-		const { hasIpvs = true, hostLog = NO_LOG } = this.options;
+		const { hasIpvs = true, hostLog = NO_LOG, standInStartMs = 0 } = this.options;
 		const rng = this.options.rng.fork(`run ${++this.runs} at ${sim.now}`);
 		const scope = machineScope.child('dockerd');
 		const id = daemonId(files, era, rng);
@@ -345,6 +347,7 @@ export class Engine {
 			era,
 			rng,
 			events,
+			standInStartMs,
 			registry,
 			registryClient: {
 				machine: host.name,

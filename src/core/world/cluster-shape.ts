@@ -12,6 +12,9 @@ export const WORKERS_MAX = 200;
 /** Valid machine names. Lessons and scripts apply stricter rules. */
 export const MACHINE_NAME = /^[a-z\d][\w.-]{0,63}$/i;
 
+/** The time that the drill and new sandboxes assume an unknown program takes to start listening. */
+export const UNKNOWN_START_MS = 3000;
+
 /** The initial configuration of a simulated cluster. */
 export interface ClusterShape {
 	machines: MachineShape[];
@@ -27,6 +30,8 @@ export interface ClusterShape {
 	files?: StartFile[];
 	/** True for a blog post, where stand-ins replace the author's own registries and accounts. */
 	standInRegistries?: true;
+	/** How long a stand-in takes to start listening, in ms. Only sandboxes set it. Elsewhere, it listens at once. */
+	standInStartMs?: number;
 }
 
 export interface StartFile {

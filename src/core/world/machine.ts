@@ -69,6 +69,8 @@ export interface MachineOptions {
 	/** Names and addresses of the machines to list in /etc/hosts. */
 	neighbours: readonly { name: string; address: string }[];
 	registry: Registry;
+	/** See `ClusterShape.standInStartMs`. */
+	standInStartMs: number;
 	/** Additional programs that need access to the world, such as `fault`. */
 	programs: readonly Program[];
 	/** Which standalone Swarm is installed, if any. */
@@ -519,6 +521,7 @@ export class Machine implements LinuxMachine {
 			era,
 			rng: this.rng.fork('engine'),
 			registry: this.options.registry,
+			standInStartMs: this.options.standInStartMs,
 			labels: this.options.shape.labels ?? [],
 			hostLog: this.unit.hostLog,
 			isInSwarm: () => this.swarmDisk.node !== undefined,

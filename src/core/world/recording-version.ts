@@ -10,14 +10,17 @@ export const BRANCHED_VERSION = 2;
 export const FILES_VERSION = 3;
 /** Format version that adds a post's stand-in registries, and the machines that a series adds. */
 export const POST_VERSION = 4;
-/** Format version that adds the browser's kept connections. It's the newest. */
+/** Format version that adds the browser's kept connections. */
 export const CONNECTIONS_VERSION = 5;
+/** Format version that adds the time that stand-ins take to start. It's the newest. */
+export const START_TIME_VERSION = 6;
 
 /**
  * Returns the oldest format version that can represent a recording, so that older Swarmlab versions can open it if
  * possible.
  */
 export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inputs'>): Recording['version'] {
+	if (cluster.standInStartMs !== undefined) return START_TIME_VERSION;
 	if (inputs.some((input) => input.type === 'browse' && input.connection)) return CONNECTIONS_VERSION;
 	if (cluster.standInRegistries ?? cluster.machines.some(({ added }) => added)) return POST_VERSION;
 	return cluster.files?.length || inputs.some(isFileInput) ? FILES_VERSION : RECORDING_VERSION;

@@ -17,6 +17,7 @@ import {
 	FILES_VERSION,
 	POST_VERSION,
 	RECORDING_VERSION,
+	START_TIME_VERSION,
 	versionOf
 } from './recording-version.ts';
 import { parseJson } from '../formats/lenient.ts';
@@ -26,7 +27,12 @@ export * from './recording-version.ts';
 /** Everything needed to replay a session deterministically. */
 export interface Recording {
 	/** File format version, as returned by `versionOf`. */
-	version: typeof RECORDING_VERSION | typeof FILES_VERSION | typeof POST_VERSION | typeof CONNECTIONS_VERSION;
+	version:
+		| typeof RECORDING_VERSION
+		| typeof FILES_VERSION
+		| typeof POST_VERSION
+		| typeof CONNECTIONS_VERSION
+		| typeof START_TIME_VERSION;
 	/** The Swarmlab version that saved the recording. Missing in recordings from 0.1.0. */
 	madeBy?: string;
 	/**
@@ -112,7 +118,7 @@ export function readRecording(text: string): Recording {
 	const record = object(value, 'file');
 	if (!('version' in record) || !('inputs' in record)) throw new RecordingError('not a recording', 'version, inputs');
 	if (
-		![RECORDING_VERSION, BRANCHED_VERSION, FILES_VERSION, POST_VERSION, CONNECTIONS_VERSION].some(
+		![RECORDING_VERSION, BRANCHED_VERSION, FILES_VERSION, POST_VERSION, CONNECTIONS_VERSION, START_TIME_VERSION].some(
 			(version) => version === record['version']
 		)
 	)
@@ -218,6 +224,9 @@ export function readRecording(text: string): Recording {
 		network,
 		...(classic === undefined ? {} : { classic }),
 		...(cluster['standInRegistries'] === true && { standInRegistries: true }),
+		...(cluster['standInStartMs'] !== undefined && {
+			standInStartMs: number(cluster['standInStartMs'], 'cluster.standInStartMs', DAY_MS)
+		}),
 		...(cluster['images'] === undefined ? {} : { images: readImages(cluster['images']) }),
 		...(cluster['files'] === undefined ? {} : { files: readFiles(cluster['files'], names) })
 	};

@@ -135,6 +135,7 @@ export class World {
 				address: neighbours[i]!.address,
 				neighbours: neighbours.filter(({ outside }) => outside === shape.outside),
 				registry,
+				standInStartMs: from.cluster.standInStartMs ?? 0,
 				programs: [fault, undo, this.visitorsProgram(), ...drill],
 				classic: from.cluster.classic,
 				commandsTakeTimeFrom: from.commandsTakeTimeFrom ?? 0,

@@ -106,6 +106,8 @@ const sentences = {
 		'Swarmlab 无法模拟 {commands}，会跳过并继续构建。得到的是一个替身镜像：你的文件和设置都在，但缺少的程序不会运行，只会用一行文字响应 HTTP 请求。',
 	"Swarmlab doesn't know the image {name} and can't run its program, so you get a stand-in. It has a shell and the usual commands, ignores its settings, and answers HTTP requests on its published ports with one line.":
 		'Swarmlab 不认识镜像 {name}，无法运行其中的程序，所以换成了一个替身。它有 shell 和常用命令，会忽略各项设置，并在发布的端口上用一行文字响应 HTTP 请求。',
+	'Swarmlab assumes that your program takes {seconds} seconds to start, as the fire drill does. Its stand-in refuses requests until then.':
+		'Swarmlab 和故障演练一样，假定你的程序需要 {seconds} 秒才能启动。在这之前，替身会拒绝请求。',
 	"Swarmlab can't reach the author's registry, so {original} stands in for {name}.":
 		'Swarmlab 访问不到作者的镜像仓库，所以用 {original} 作为 {name} 的替身。',
 	'Swarmlab uses a stand-in for the registry {domain}. It accepts any login, and what you push stays in the simulation.':

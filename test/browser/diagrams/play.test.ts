@@ -55,7 +55,7 @@ it('types what the controls show, and the link replays to the same trace', async
 	await page.getByRole('button', { name: share.copy }).click();
 	await page.getByText('Link copied').waitFor();
 	const [link, hash] = await page.evaluate(() => Promise.all([navigator.clipboard.readText(), window.swarmlab.hash()]));
-	expect(link).toContain('#/session/5/');
+	expect(link).toContain('#/session/6/');
 	const { recording } = await unpackSession(await readLink(link.split('#/session/')[1]!), () =>
 		Promise.resolve(undefined)
 	);

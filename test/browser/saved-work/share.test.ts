@@ -86,7 +86,7 @@ describe('a link to a session', () => {
 			const terminals = { mgr1: await screen(page, 'mgr1'), wrk3: await screen(page, 'wrk3') };
 			console.log(`${FIFTEEN.length + 1} commands: ${link.length} characters`);
 			expect(link.length).toBeLessThan(2000);
-			expect(link).toMatch(new RegExp(`^${site.origin}/#/session/1/[\\w-]+[^-_]$`));
+			expect(link).toMatch(new RegExp(`^${site.origin}/#/session/6/[\\w-]+[^-_]$`));
 
 			for (const [name, start] of browsers('Firefox')) {
 				const visitor = await start();

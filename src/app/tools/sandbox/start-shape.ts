@@ -1,5 +1,10 @@
 import type { EraId } from '../../../core/era/era.ts';
-import { classicShape, DEFAULT_NETWORK, numberedMachines } from '../../../core/world/cluster-shape.ts';
+import {
+	classicShape,
+	DEFAULT_NETWORK,
+	numberedMachines,
+	UNKNOWN_START_MS
+} from '../../../core/world/cluster-shape.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 
 /** The Docker versions that the sandbox offers, newest first. */
@@ -50,8 +55,16 @@ export function recordingOf({ kind, managers, workersText, formed, era, seedText
 	const seed = parseSeed(seedText);
 	const workers = parseWorkers(workersText);
 	if (seed === undefined) return undefined;
-	if (kind !== 'mode') return classicRecording(kind, seed);
-	return workers === undefined ? undefined : sandboxRecording({ managers, workers, formed, era, seed });
+	if (kind !== 'mode') return withStartTime(classicRecording(kind, seed));
+	return workers === undefined ? undefined : withStartTime(sandboxRecording({ managers, workers, formed, era, seed }));
+}
+
+/**
+ * Lets stand-ins take as long to start as in the drill, so that both say the same about an update. Embeds don't get
+ * this, because their pages' scripts may send a request right after starting a container.
+ */
+function withStartTime(recording: Recording): Recording {
+	return { ...recording, version: 6, cluster: { ...recording.cluster, standInStartMs: UNKNOWN_START_MS } };
 }
 
 export const hasStacks = (era: EraId): boolean => !era.startsWith('1.12');

@@ -37,7 +37,7 @@ export interface SharedMoment {
 }
 
 /** A cluster's encoding in a link. Clusters with default names and addresses use the short tuple form. */
-type PackedCluster = [managers: number, workers: number, formed: 0 | 1] | ClusterShape;
+type PackedCluster = [managers: number, workers: number, formed: 0 | 1, standInStartMs?: number] | ClusterShape;
 
 /**
  * An input's encoding in a link. `ms` is the time since the previous input, and `machine` is an index.
@@ -265,15 +265,21 @@ function unpackInputs(packed: readonly PackedInput[], names: readonly string[]):
 function packCluster(cluster: ClusterShape): PackedCluster {
 	const managers = cluster.machines.filter(({ role }) => role === 'manager').length;
 	const short: PackedCluster = [managers, cluster.machines.length - managers, cluster.formed ? 1 : 0];
+	if (cluster.standInStartMs !== undefined) short.push(cluster.standInStartMs);
 	return sameJson(unpackCluster(short), cluster) ? short : cluster;
 }
 
 function unpackCluster(cluster: PackedCluster): ClusterShape {
 	if (!Array.isArray(cluster)) return cluster;
-	const [managers, workers, formed] = cluster;
+	const [managers, workers, formed, standInStartMs] = cluster;
 	const isPossible = (count: number): boolean => Number.isInteger(count) && count <= MANAGERS_MAX + WORKERS_MAX;
 	if (![managers, workers].every(isPossible)) throw new RecordingError('broken', 'cluster.machines');
-	return { machines: numberedMachines(managers, workers), formed: formed === 1, network: DEFAULT_NETWORK };
+	return {
+		machines: numberedMachines(managers, workers),
+		formed: formed === 1,
+		network: DEFAULT_NETWORK,
+		...(standInStartMs !== undefined && { standInStartMs })
+	};
 }
 
 /** Returns a short checksum of a recording's seed, Docker version and cluster, excluding its files. */

@@ -5,6 +5,7 @@ import { findPublicImage } from '../../images/catalog/catalog.ts';
 import { FACTS, type ImageFacts } from '../../images/catalog/facts.ts';
 import { redisVariant, derivedFacts } from '../../images/catalog/derived-images.ts';
 import { nearestWord } from '../../lesson/lesson-error.ts';
+import { UNKNOWN_START_MS } from '../../world/cluster-shape.ts';
 
 /** What Swarmlab knows about an image. */
 export interface ImageTraits {
@@ -56,8 +57,6 @@ const STATE: readonly (readonly [name: RegExp, path: string, isDatabase: boolean
 	[/^uptime-kuma$/, '/app/data', false],
 	[/^n8n$/, '/home/node/.n8n', false]
 ];
-/** Assumed time until an unknown program starts listening. */
-export const UNKNOWN_START_MS = 3000;
 const UNKNOWN: ImageTraits = {
 	knows: 'nothing',
 	startsMs: UNKNOWN_START_MS,

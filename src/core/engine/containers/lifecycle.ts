@@ -354,6 +354,7 @@ export class ContainerLifecycle {
 				hostNetwork,
 				networkOf: joined?.instance,
 				published: publishedPorts(record),
+				standInStartMs: context.standInStartMs,
 				isPrivileged: record.hostConfig.Privileged === true,
 				lacks: (capability) => lacksCapability(capability, record.hostConfig),
 				unprivilegedPortStart: unprivilegedPortStart(record.hostConfig, hostNetwork, context.era),

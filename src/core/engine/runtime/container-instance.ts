@@ -56,6 +56,7 @@ export interface RuntimeSpec {
 	networkOf?: ContainerInstance | undefined;
 	/** The container's published TCP ports. */
 	published: readonly number[];
+	standInStartMs: number;
 	isPrivileged: boolean;
 	lacks: (capability: string) => boolean;
 	/** The lowest port that non-root users can bind. */
@@ -641,6 +642,7 @@ export class ContainerInstance {
 			hostname: this.spec.hostname,
 			memory: this.memory,
 			published: this.spec.published,
+			standInStartMs: this.spec.standInStartMs,
 			isPrivileged: this.spec.isPrivileged,
 			lacks: this.spec.lacks,
 			containerId: this.spec.id,

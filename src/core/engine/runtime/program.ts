@@ -21,6 +21,8 @@ export interface ContainerSys extends Sys {
 	addresses(): string[];
 	/** The container's published TCP ports, including those on the routing mesh. */
 	readonly published: readonly number[];
+	/** How long a stand-in for an unknown program takes to start listening, in ms. */
+	readonly standInStartMs: number;
 	readonly isPrivileged: boolean;
 	/** True if the container lacks a Linux capability, such as 'CHOWN'. */
 	lacks(capability: string): boolean;

@@ -1,11 +1,25 @@
 import { httpDate, serveHttp } from '../../formats/http/server.ts';
-import type { Process } from '../../sim/process.ts';
+import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerSys } from './program.ts';
 import { listen } from './listen.ts';
 
-/** Serves a one-line HTTP response in place of a program that we can't simulate. */
-export function* serveStandIn(sys: ContainerSys, what: string, ports: readonly number[]): Process<number> {
+/**
+ * Serves a one-line HTTP response in place of a program that we can't simulate.
+ * @param startMs the time until it listens, if we know the program's
+ */
+export function* serveStandIn(
+	sys: ContainerSys,
+	what: string,
+	ports: readonly number[],
+	startMs = sys.standInStartMs
+): Process<number> {
 	const { sim } = sys.machine;
+	if (startMs > 0 && ports.length > 0) {
+		sim.notes.show(
+			`Swarmlab assumes that your program takes ${startMs / 1000} seconds to start, as the fire drill does. Its stand-in refuses requests until then.`
+		);
+		yield* sleep(startMs);
+	}
 	const isOpen = yield* listen(sys, ports, (connection) =>
 		serveHttp(connection, () => ({
 			status: 200,

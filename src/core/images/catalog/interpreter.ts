@@ -47,7 +47,7 @@ export function interpreter({ name, version, running }: MainProgram): ContainerP
 				return 1;
 			}
 			const isWeb = words[0] === '-m' && words[1] === 'http.server';
-			if (isWeb) return yield* serveStandIn(sys, name, [Number(words[2] ?? 8000) || 8000]);
+			if (isWeb) return yield* serveStandIn(sys, name, [Number(words[2] ?? 8000) || 8000], 0);
 			const script = words.find((word) => !word.startsWith('-'));
 			if (script === undefined || !known) return yield* prompt(sys, name, running.endsWith ?? 0);
 			const path = joinPath(sys.cwd, script);
