@@ -8,6 +8,15 @@ export interface Found extends Hidden {
 	excerpt: Excerpt;
 	/** True if its name or its use says that it's a password. Other values are hidden too, so this never shows one. */
 	isPassword: boolean;
+	/** True if it stands in a comment, so that no program reads it. */
+	isInComment?: boolean;
+}
+
+export interface Comment {
+	/** The comment with its `#` or `;`. */
+	excerpt: Excerpt;
+	/** True for a setting that's commented out. In free text, any word could be a password that we haven't found. */
+	isChecked: boolean;
 }
 
 /** What files and commands tell about each other. Each scan adds to it, so scan everything twice. */
@@ -41,6 +50,9 @@ const namesPassword = (label: string, value: string): boolean =>
 /** Collects the hidden values of one file or command. */
 export class Scan {
 	readonly found: Found[] = [];
+	readonly comments: Comment[] = [];
+	/** What a script prints, searches for or compares. It isn't hidden, but can repeat a value that is. */
+	readonly freeTexts: Excerpt[] = [];
 	/** False if a part of the text couldn't be parsed. */
 	isChecked = true;
 

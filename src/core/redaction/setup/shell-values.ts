@@ -10,6 +10,7 @@ import {
 } from 'unbash';
 import { PROGRAMS, SHELLS } from '../harmless.ts';
 import { GAP } from '../picture-redactor.ts';
+import { scanComments, type Span } from './comments.ts';
 import { Excerpt } from './excerpt.ts';
 import { scanFile } from './file-values.ts';
 import { baseName, type Scan } from './scan.ts';
@@ -23,13 +24,24 @@ const TAKES_SECRET = /\b(?:secret create|login|htpasswd|passwd|chpasswd)\b/;
 const LINE_OPTION = /^--(?:health-cmd|args)$/;
 /** Matches the options of ssh that take a value. */
 const SSH_OPTION = /^-[bcFiJlLopR]$/;
+const TEXT_TOOL = /^(?:grep|sed|awk|jq|test|\[)$/;
 const MAX_DEPTH = 6;
 
 /** Finds the hidden values in a command line or a script. */
 export function scanLine(line: Excerpt, scan: Scan, sink: Sink = 'screen', depth = 0): void {
 	const script = depth > MAX_DEPTH ? undefined : parse(line.text);
 	if (!script || script.errors?.length) scan.isChecked = false;
-	if (script) new LineScanner(line, scan, depth).visit(script, sink);
+	if (!script) return;
+	new LineScanner(line, scan, depth).visit(script, sink);
+	if (line.text.includes('#')) scanComments(line, wordSpans(script), scan);
+}
+
+/** Returns the places of a script's words, here-documents and sums. Only what's between them can be a comment. */
+function wordSpans(node: SyntaxNode, spans: Span[] = []): Span[] {
+	if (node.type === 'HereDoc') spans.push([node.body.pos, node.body.end]);
+	if (node.type === 'Word' || node.type === 'ArithmeticCommand') spans.push([node.pos, node.end]);
+	else forEachChild(node, (child) => void wordSpans(child, spans));
+	return spans;
 }
 
 /**
@@ -119,6 +131,7 @@ class LineScanner {
 		const texts = [program, ...rest].map(({ text }) => text);
 		if (start > 0 && rest.length === 0 && /\s/.test(program.text)) return scanLine(program, scan, sink, this.depth + 1);
 		if (program.text === 'echo' || program.text === 'printf') return this.print(nodes.slice(start), rest, sink);
+		if (TEXT_TOOL.test(program.text)) scan.freeTexts.push(...rest);
 		if (program.text === 'read') for (const name of texts) scan.known.variables.add(name);
 		if (/^(?:sed|awk)$/.test(program.text) && texts.some((word) => /^-i|^--in-place/.test(word)))
 			scan.isChecked = false;
@@ -160,7 +173,8 @@ class LineScanner {
 
 	private print([program, ...nodes]: readonly Word[], words: readonly Excerpt[], sink: Sink): void {
 		const first = words.findIndex(({ text }) => !/^-[neE]{1,2}$/.test(text));
-		if (first < 0 || sink === 'screen') return;
+		if (first < 0) return;
+		if (sink === 'screen') return void this.scan.freeTexts.push(...words);
 		const label = program!.value;
 		if (label === 'printf' && words.length > 1) {
 			if (!/^(?:%s|\\n|\W|\w+=)*$/.test(words[0]!.text)) this.scan.isChecked = false;
@@ -178,6 +192,7 @@ class LineScanner {
 
 	private send(text: Excerpt, sink: Sink, label: string): void {
 		if (typeof sink === 'object') scanFile(sink.file, text, this.scan);
+		else if (sink === 'screen') this.scan.freeTexts.push(text);
 		else if (sink === 'secret' || (sink === 'program' && !/^(?:y|yes|n|no)$/.test(text.text.trim())))
 			this.scan.hide(text.trimmed(), label, sink === 'secret');
 	}

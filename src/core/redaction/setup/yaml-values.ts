@@ -1,5 +1,6 @@
 import { EVENT_ID, parseEvents, SCALAR_STYLE, YAMLException, type Event, type ScalarEvent } from 'js-yaml';
 import { oneOf } from '../harmless.ts';
+import { scanComments, type Span } from './comments.ts';
 import { Excerpt } from './excerpt.ts';
 import { scanFile } from './file-values.ts';
 import { baseName, type Scan } from './scan.ts';
@@ -29,13 +30,15 @@ const INTERPOLATION = /\$(?:\$|(\w+)|\{(\w+)(?:(:?[-?+])((?:[^{}]|\{[^{}]*\})*))
 
 /** Finds the hidden values in YAML or JSON. In a Compose file, they're the settings and the arguments. */
 export function scanYaml(text: Excerpt, scan: Scan): void {
-	const scalars = scalarsOf(text);
+	const spans: Span[] = [];
+	const scalars = scalarsOf(text, spans);
 	if (!scalars) scan.isChecked = false;
 	else if (scalars.some(({ path }) => OBJECTS.test(path[0] ?? ''))) scanCompose(scalars, scan);
 	else
 		for (const { path, value, list } of scalars)
 			if (list && /^\w+=/.test(value.text)) scan.pair(value);
 			else scan.setting(path.join('.'), value, `${path.at(-1) ?? ''}:`);
+	scanComments(text, spans, scan);
 }
 
 /** Finds the hidden values in a command that's written as a JSON array. Returns false if it isn't one. */
@@ -91,8 +94,11 @@ function interpolated(value: Excerpt, scan: Scan): Excerpt {
 	});
 }
 
-/** Returns all values of a document, or undefined if it isn't valid. */
-function scalarsOf(text: Excerpt): Scalar[] | undefined {
+/**
+ * Returns all values of a document, or undefined if it isn't valid.
+ * @param spans gets the places of the keys and values
+ */
+function scalarsOf(text: Excerpt, spans: Span[] = []): Scalar[] | undefined {
 	let events: Event[];
 	try {
 		events = parseEvents(text.text, {});
@@ -108,6 +114,7 @@ function scalarsOf(text: Excerpt): Scalar[] | undefined {
 			open.pop();
 			continue;
 		}
+		if (event.type === EVENT_ID.SCALAR && event.valueStart >= 0) spans.push([event.valueStart, event.valueEnd]);
 		const path = [...(parent?.path ?? []), ...(parent?.key === undefined ? [] : [parent.key])];
 		const isKey = parent?.isMap === true && parent.key === undefined;
 		const isSetting = !isKey && SETTINGS.test(parent?.path.at(-1) ?? '');
