@@ -1,4 +1,4 @@
-import { KINDS, type Finding } from '../../core/drill/report.ts';
+import { isRefusal, KINDS, type Finding } from '../../core/drill/report.ts';
 import { UsageError } from '../usage-error.ts';
 
 /**
@@ -19,6 +19,5 @@ export function failsOn(values: readonly string[]): (found: Finding) => boolean 
 		if (named.size > 1) throw new UsageError("--fail-on never can't be combined with other values");
 		return () => false;
 	}
-	// An invalid file always fails, because none of the other tests could run.
-	return ({ level, kind }) => kind === 'invalid-file' || named.has('warning') || named.has(level) || named.has(kind);
+	return (found) => isRefusal(found) || named.has('warning') || named.has(found.level) || named.has(found.kind);
 }

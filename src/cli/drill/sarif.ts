@@ -10,7 +10,7 @@ const RULES: Readonly<Record<Kind, readonly [title: string, description: string]
 		'A hint is mistyped',
 		"The drill couldn't use something under `x-swarmlab`, and went on without it."
 	],
-	'changed-value': ['YAML changes a value', "Docker gets another value than the one that's written in the file."],
+	'changed-value': ['A value is misread', "Docker gets another value than the one that's written in the file."],
 	'unread-env-file': [
 		"Docker doesn't read .env",
 		'The stack uses variables from `.env`, but `docker stack deploy` only takes them from the shell.'

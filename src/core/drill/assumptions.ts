@@ -1,4 +1,6 @@
+import type { Yaml } from '../docker/compose/yaml/read.ts';
 import type { Assumption, Finding } from './report.ts';
+import { namesRead } from './stack/names-read.ts';
 
 /** Attaches assumptions to a finding. If there are any, downgrades the finding to a warning. */
 export const withAssumptions = (found: Finding, guesses: readonly Assumption[]): Finding =>
@@ -6,8 +8,8 @@ export const withAssumptions = (found: Finding, guesses: readonly Assumption[]):
 		? found
 		: { ...found, level: 'warning', restsOn: [...new Set([...(found.restsOn ?? []), ...guesses])] };
 
-/** Returns the assumptions for the made-up variables that `text` refers to. */
-export function madeUpIn(text: string, assumptions: readonly Assumption[]): Assumption[] {
-	const used = [...text.matchAll(/\$\{?(\w+)/g)].map(([, name]) => name);
+/** Returns the assumptions for the made-up variables that Docker reads to fill in a value. */
+export function madeUpIn(value: Yaml, assumptions: readonly Assumption[]): Assumption[] {
+	const used = namesRead(value);
 	return assumptions.filter(({ guess, name }) => guess === 'variable' && used.includes(name));
 }

@@ -10,7 +10,7 @@ import { DRILL_LIMITS } from './limits.ts';
 import { CannotDrill, type Source } from './input.ts';
 import { blueprintOf } from './own-swarm.ts';
 import { cachedDrill, type RunningDrill } from './cache.ts';
-import { hasErrors, type Report } from './report.ts';
+import { hasErrors, isRefusal, type Report } from './report.ts';
 import { finalStateOf } from './output/final-state.ts';
 import { reportText } from './output/terminal-report.ts';
 import { unifiedDiff } from './output/unified-diff.ts';
@@ -94,7 +94,8 @@ export function* drillCommand(sys: Sys, world: World): Process<number> {
 	const printed = reportText(report, [source], options).replaceAll('\x1b[2m', '\x1b[90m');
 	yield* (has('--diff') ? sys.stderr : sys.stdout).write(printed);
 	if (has('--diff') && patched) yield* sys.stdout.write(unifiedDiff([source], patched.sources));
-	return hasErrors(finalStateOf(report, [source], isFixed).findings) ? 1 : 0;
+	const { findings } = finalStateOf(report, [source], isFixed);
+	return hasErrors(findings) || findings.some(isRefusal) ? 1 : 0;
 }
 
 function* fail(sys: Sys, message: string): Process<number> {

@@ -58,6 +58,7 @@ export const CAUSES = {
 	readAsSyntax: ['changed-value', 'ship-changes/edit'],
 	readAsEscape: ['changed-value', 'ship-changes/edit'],
 	readAsOctal: ['changed-value', 'ship-changes/edit'],
+	readAsDefault: ['changed-value', 'ship-changes/required'],
 	decimalMode: ['changed-value', 'ship-secrets/secret'],
 	unreadEnvFile: ['unread-env-file', 'ship-changes/variables'],
 	refused: ['never-starts', 'ship-stack/deploy'],
@@ -318,5 +319,8 @@ export const findingsOf = (report: Report): Finding[] =>
 
 export const acceptedOf = (report: Report): Finding[] =>
 	allFindingsOf(report).filter(({ accepted }) => accepted !== undefined);
+
+/** Returns true if Docker has refused the stack. No test has run then, so the drill fails even if that's only a warning. */
+export const isRefusal = ({ kind, cause }: Finding): boolean => kind === 'invalid-file' || cause === 'refused';
 
 export const hasErrors = (findings: readonly Finding[]): boolean => findings.some(({ level }) => level === 'error');

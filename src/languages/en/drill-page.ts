@@ -14,7 +14,7 @@ const doing: Record<Test['type'], (service: string) => string> = {
 const kinds: Record<Kind, string> = {
 	'invalid-file': 'invalid file',
 	'invalid-hint': 'invalid hint',
-	'changed-value': 'YAML changes a value',
+	'changed-value': 'A value is misread',
 	'unread-env-file': ".env isn't read",
 	'never-starts': "doesn't start",
 	'no-answer': "doesn't answer",

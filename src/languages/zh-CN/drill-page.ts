@@ -77,7 +77,7 @@ export const drillPage: DrillPageTexts = {
 	kinds: {
 		'invalid-file': '文件无效',
 		'invalid-hint': '提示写错了',
-		'changed-value': '值被 YAML 改变',
+		'changed-value': '值被读错',
 		'unread-env-file': '.env 不会被读取',
 		'never-starts': '无法启动',
 		'no-answer': '没有响应',

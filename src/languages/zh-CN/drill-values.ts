@@ -40,6 +40,11 @@ export const valueFindings: typeof english = {
 		`以 0 开头的数字是八进制，所以 Docker 收到的是 ${facts.detail}。`,
 		'去掉开头的 0。'
 	],
+	readAsDefault: ({ name }) => [
+		`Docker 在这里不会读取 \`${name}\`。`,
+		'它把连字符后面的文字当成了默认值，即使设置了变量，也会用这段文字。',
+		'去掉提示信息里的连字符。'
+	],
 	decimalMode: ({ detail }) => [
 		`\`mode: ${detail}\` 会给文件设置错误的权限。`,
 		`不以 0 开头的数字是十进制，所以文件的权限会是 ${Number(detail).toString(8)}。`,

@@ -68,6 +68,7 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 	readAsOctal: ['warning', 'gets 64', stack('image: nginx, ports: [0100]')],
 	decimalMode: ['warning', 'gets 670', `${stack(`${WEB}, configs: [{source: c, mode: 440}]`)}configs: {c: {file: c}}`],
 	unreadEnvFile: ['warning', 'Export', stack(`${WEB}, hostname: $NAME`), { read: () => 'NAME=shop' }],
+	readAsDefault: ['warning', 'without a hyphen', stack(`${WEB}, environment: {WORD: "\${WORD:?a built-in one}"}`)],
 	refusedSysctl: ['warning', 'separate kernel namespace', stack(`${WEB}, sysctls: {vm.max_map_count: 262144}`)],
 	refused: ['error', 'already in use', stack(WEB, WEB)],
 	noNode: ['error', 'Loosen', stack(`${WEB}, deploy: {placement: {constraints: [node.role == master]}}`)],

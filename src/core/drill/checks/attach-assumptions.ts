@@ -6,14 +6,10 @@ import type { StackFile } from '../stack/stack-file.ts';
 
 const STAND_INS: readonly AssumptionKind[] = ['unknownImage', 'unknownJob', 'cannotRun'];
 
-/**
- * Returns the assumptions for the made-up variables used under the given keys of a service. If `service` is '',
- * searches the whole file.
- */
+/** Returns the assumptions for the made-up variables used under the given keys of a service. */
 export function variablesIn(file: StackFile, service: string, ...keys: string[]): Assumption[] {
-	const parts =
-		service === '' ? file.writtenAt([]) : keys.map((key) => file.writtenAt(['services', service, ...key.split('.')]));
-	return madeUpIn(JSON.stringify(parts), file.assumptions);
+	const parts = keys.map((key) => file.writtenAt(['services', service, ...key.split('.')]));
+	return madeUpIn(parts, file.assumptions);
 }
 
 export const standInOf = ({ assumptions }: Setup, name: string): Assumption[] =>
@@ -23,8 +19,7 @@ export const standInOf = ({ assumptions }: Setup, name: string): Assumption[] =>
 export const attachAssumptions = (setup: Setup, findings: readonly Finding[]): Finding[] =>
 	findings.map((found) => {
 		const service = setup.services.find(({ name }) => name === found.service);
-		if (service) return withAssumptions(found, assumptionsBehind(found, service, setup));
-		return found.cause === 'refused' ? withAssumptions(found, variablesIn(setup.file, '')) : found;
+		return service ? withAssumptions(found, assumptionsBehind(found, service, setup)) : found;
 	});
 
 function assumptionsBehind(found: Finding, service: Service, setup: Setup): Assumption[] {
@@ -53,7 +48,6 @@ function assumptionsBehind(found: Finding, service: Service, setup: Setup): Assu
 	);
 	const port = [...standIn, ...variables('ports', 'command', 'deploy.labels', 'environment')];
 	const guesses: Partial<Record<Cause, Assumption[]>> = {
-		refused: variables('ports', 'deploy', 'networks', 'volumes', 'image'),
 		noNode: found.detail.includes('max replicas') ? room : nodes,
 		noRoom: [...room, ...setup.size, ...variables('deploy.resources')],
 		portTaken: room,

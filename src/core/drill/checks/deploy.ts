@@ -9,6 +9,7 @@ import { seedDatabase } from './data-markers.ts';
 import { attachAssumptions, variablesIn } from './attach-assumptions.ts';
 import { checkDataNodes, moveToDataNodes } from '../setup/data-nodes.ts';
 import { assumption, finding, outcome, type Assumption, type Cause, type Finding, type Run } from '../report.ts';
+import { refusalOf } from './refusal.ts';
 import { RouteDiagnosis } from './route-diagnosis.ts';
 import { settingsOf } from '../stack/roles.ts';
 import { checkOf, networksOf, type Service } from '../stack/services.ts';
@@ -58,7 +59,7 @@ export class Deployment {
 				if (!['up', 'done'].includes(statuses.get(service)!)) findings.push(yield* this.whyNotUp(copy, service));
 			findings.push(...checkDataNodes(copy, this.file, this.up, setup.request.homes));
 			findings.push(...checkDataCopies(copy, this.file, services));
-		} else findings.push(this.refusal(copy, stderr));
+		} else findings.push(refusalOf(stderr, this.file, setup.stack));
 		const tasks = this.up.flatMap(({ name }) => copy.running(name));
 		const seconds = Math.round((Math.max(from, ...tasks.map(({ stateAt }) => stateAt)) - from) / 1000);
 		if (this.amendments.standIns.size === 0) yield* this.findSites(copy);
@@ -81,13 +82,6 @@ export class Deployment {
 				from
 			}
 		};
-	}
-
-	private refusal(copy: SwarmCopy, stderr: string): Finding {
-		const detail = lastLine(stderr);
-		const name = this.services.find((service) => detail.includes(`service ${copy.nameOf(service.name)}:`))?.name ?? '';
-		const keys = /\bport\b/.test(detail) ? 'ports' : /constraint|key '|value '/.test(detail) ? 'deploy.placement' : '';
-		return finding('refused', 'error', this.file.lineOf(name, keys), { service: name, detail });
 	}
 
 	private *whyNotUp(copy: SwarmCopy, service: Service): Steps<Finding> {

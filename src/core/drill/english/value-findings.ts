@@ -54,6 +54,11 @@ export const valueFindings = {
 		`A number that begins with 0 is octal, so Docker gets ${facts.detail}.`,
 		'Remove the leading zeros.'
 	],
+	readAsDefault: ({ name }: MessageParams): Sentences => [
+		`Docker never reads \`${name}\` here.`,
+		'It takes the text after the hyphen for a default, and uses that even if the variable is set.',
+		'Write the message without a hyphen.'
+	],
 	decimalMode: ({ detail }: MessageParams): Sentences => [
 		`\`mode: ${detail}\` gives the file other permissions.`,
 		`Without a leading 0, the number is decimal, so the file gets ${Number(detail).toString(8)}.`,

@@ -11,6 +11,7 @@ const SAFE_NAMES: readonly (Cause | AssumptionKind)[] = [
 	'variable',
 	'dotEnv',
 	'unreadEnvFile',
+	'readAsDefault',
 	'noVisitors',
 	'ignored',
 	'noCapability',

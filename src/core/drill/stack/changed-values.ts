@@ -1,5 +1,5 @@
-// Finds the values that YAML changes without a word, such as `0000`, which becomes `0`. Values that Docker refuses, such as
-// `true` under `environment`, are errors already.
+// Finds the values that YAML or Docker's client change without a word, such as `0000`, which becomes `0`. Values that Docker
+// refuses, such as `true` under `environment`, are errors already.
 import type { KeyPath } from '../../docker/compose/key-path.ts';
 import { goString } from '../../docker/compose/values.ts';
 import { YamlLines, type WrittenScalar } from '../../docker/compose/yaml/lines.ts';
@@ -8,6 +8,7 @@ import { isMap, type Yaml } from '../../docker/compose/yaml/read.ts';
 import { Timestamp } from '../../docker/compose/yaml/scalar.ts';
 import { linesOf } from '../output/lines.ts';
 import { finding, type Cause, type Finding } from '../report.ts';
+import { namesRead } from './names-read.ts';
 import { isDeployed, valueAt, type ParsedSource } from './parsed-sources.ts';
 
 /** The mappings whose values Docker turns into text, whatever their type. */
@@ -35,6 +36,24 @@ export function changedValues(parts: readonly ParsedSource[]): Finding[] {
 			const name = place.findLast((key) => !/^\d+$/.test(key))!;
 			return finding(cause, 'warning', offset + lines.lineOf(place), { service, name, detail });
 		});
+	});
+}
+
+/** Finds `${NAME:?message}` with a hyphen in its message, which Docker's client takes for the start of a default. */
+export function messagesAsDefaults(parts: readonly ParsedSource[]): Finding[] {
+	return parts.flatMap((part) => {
+		const found = scalarsIn(part.content, []).flatMap(([place, value]) =>
+			namesRead(value).flatMap((read) => (/^\w+:?\?/.test(read) ? { place, name: read.split(/\W/)[0]! } : []))
+		);
+		// A file that isn't valid YAML has no values, and its lines can't be read.
+		if (found.length === 0) return [];
+		const lines = new YamlLines(part.text);
+		return found.map(({ place, name }) =>
+			finding('readAsDefault', 'warning', part.offset + lines.lineOf(place), {
+				service: place[0] === 'services' ? place[1]! : '',
+				name
+			})
+		);
 	});
 }
 

@@ -10,7 +10,7 @@ import { absolutePath, parentPath } from '../../sim/fs/paths.ts';
 import { asLimitError } from '../../sim/limits/limits.ts';
 import { HOME } from '../../world/file-inputs.ts';
 import { blameLookalikes } from './blame-lookalikes.ts';
-import { changedValues } from './changed-values.ts';
+import { changedValues, messagesAsDefaults } from './changed-values.ts';
 import { dockerfileHints } from './dockerfile-hints.ts';
 import { madeUpIn, withAssumptions } from '../assumptions.ts';
 import type { Redactor } from '../redaction/redactor.ts';
@@ -59,6 +59,8 @@ export interface StackFile {
 	 * @param word selects an entry within the key's value
 	 */
 	lineOf(service: string, keys?: string, word?: string): number;
+	/** Returns the line of any key, or of its nearest existing parent. */
+	lineAt(place: readonly string[]): number;
 	assumptions: Assumption[];
 }
 
@@ -101,9 +103,8 @@ export function readStackFile(
 			const parsed = others.map((other, i) => partOf(other, i, parse(other)));
 			return loadSources(parsed, context).findings;
 		};
-		return {
-			findings: blameLookalikes(sources, findings, check).map((found) => withAssumptions(found, guessesIn(found)))
-		};
+		const blamed = blameLookalikes(sources, findings, check).map((found) => withAssumptions(found, guessesIn(found)));
+		return { findings: [...blamed, ...messagesAsDefaults(parts)] };
 	}
 	const services = [...loaded.services.values()];
 	if (services.length === 0) return { findings: [finding('invalid', 'error', 1, {})] };
@@ -115,7 +116,7 @@ export function readStackFile(
 	for (const [name, { build }] of entriesOf(filled['services']))
 		if (build) hints.set(name, dockerfileHints(build, request));
 	for (const part of parts) findings.push(...readHints(part, [...loaded.services.keys()], hints));
-	findings.push(...changedValues(parts), ...unreadEnvFile(parts, variables, request));
+	findings.push(...changedValues(parts), ...messagesAsDefaults(parts), ...unreadEnvFile(parts, variables, request));
 	const lineAt = lineFinder(parts);
 	const file: StackFile = {
 		text,
@@ -135,6 +136,7 @@ export function readStackFile(
 		files,
 		madeUp,
 		lineOf: (service, keys = '', word) => lineAt(['services', service, ...keys.split('.')], word),
+		lineAt,
 		assumptions: [...variables.assumptions, ...assumptions]
 	};
 	return { file, findings };

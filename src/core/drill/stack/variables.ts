@@ -5,9 +5,12 @@ import { readDotenv } from '../../docker/compose-plugin/project/dotenv.ts';
 import { asLimitError } from '../../sim/limits/limits.ts';
 import type { DrillInput } from '../input.ts';
 import { assumption, type Assumption } from '../report.ts';
+import { namesRead } from './names-read.ts';
 
 const VARIABLE = /\$(?:\$|([a-z_]\w*)(:?[-?])?|\{([a-z_]\w*)\b(:?[-?])?[^}]*\})/gi;
 const FIRST_PORT = 8000;
+/** The second octet of the first made-up subnet. The machines and Swarm's own networks have lower ones. */
+const FIRST_SUBNET = 100;
 
 /** Plausible values for an unset variable, by the YAML path where it's used. The first match wins. */
 const PLAUSIBLE_VALUES: readonly (readonly [keys: RegExp, value: string])[] = [
@@ -62,11 +65,12 @@ export function variablesOf(contents: readonly YamlMap[], request: DrillInput): 
 			mapStrings(content, (text, _, place) => {
 				if (isSetting !== (!place[0]?.startsWith('x-') ? /^(environment|command|labels)$/.test(place[2] ?? '') : true))
 					return text;
+				const read = namesRead(text);
 				for (const { 1: bare, 2: bareSign, 3: braced, 4: sign = bareSign, index, 0: whole } of text.matchAll(
 					VARIABLE
 				)) {
 					const name = bare ?? braced;
-					if (name === undefined || take(name) || sign?.endsWith('-')) continue;
+					if (name === undefined || !read.includes(name) || take(name) || sign?.endsWith('-')) continue;
 					makeUp(
 						name,
 						plausibleValue(name, place, text.slice(0, index), text.slice(index + whole.length), madeUp.size)
@@ -107,6 +111,8 @@ function plausibleValue(name: string, place: KeyPath, before: string, after: str
 	if (key === 'ports') return /(IP|ADDR|ADDRESS|HOST)$/i.test(name) ? '0.0.0.0' : String(FIRST_PORT + count);
 	if (key === 'volumes' && before === '' && !keys.endsWith('.target')) return `/srv/${plainValue(name)}`;
 	if (key === 'environment') return plainValue(name);
+	if (before + after === '' && /^networks\..*\.subnet$/.test(keys)) return `10.${FIRST_SUBNET + (count % 100)}.0.0/24`;
+	if (before + after === '' && /\.constraints\.\d+$/.test(keys)) return 'node.platform.os == linux';
 	return PLAUSIBLE_VALUES.find(([pattern]) => pattern.test(keys))?.[1] ?? plainValue(name);
 }
 
