@@ -1,7 +1,7 @@
 // What Ingress and the visitors' strip show: the subject, what decides a request, and nothing that's over or withheld.
 import { expect, test } from 'vitest';
 import { ingressView, type IngressFocus, type IngressViewModel } from '../../../src/core/view/ingress/ingress.ts';
-import { isInvariantInTrouble } from '../../../src/core/view/ingress/standing-requests.ts';
+import { isInvariantInTrouble } from '../../../src/core/view/ingress/invariant-requests.ts';
 import { lastActionIn } from '../../../src/core/view/last-action.ts';
 import { actionWordings } from '../../../src/languages/narration/action-text.ts';
 import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
@@ -80,6 +80,28 @@ test("a puzzle shows the lost packet without its rule, and the failure ends with
 	story.do('wrk2$ ufw allow 4789/udp', 1).do(FOUR_REQUESTS, 6);
 	expect([failures(), isInvariantInTrouble(SERVES, story.world.view)]).toEqual([0, false]);
 	expect(shown(story).access['wrk2']!.cards[0]!.isOn).toBe(true);
+});
+
+test("an invariant minds the requests that hang at its port, but not those to a container's port with that number", () => {
+	const story = site().do('curl -m 9 172.17.0.9:8080', 2);
+	expect(story.world.view.journeys.recent).toMatchObject([{ count: 0 }]);
+	expect(isInvariantInTrouble(SERVES, story.world.view)).toBe(false);
+	story.do('fault block wrk1 4789', 0).do('fault block wrk2 4789', 10).do('curl -m 9 mgr1:8080', 2);
+	expect(isInvariantInTrouble(SERVES, story.world.view)).toBe(true);
+});
+
+test("an invariant at a proxy's port only minds the requests for its own services", () => {
+	const story = Story.swarm(1, 1).do('docker network create -d overlay edge', 1);
+	const socket = '--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock';
+	story.do(
+		`${CREATE} proxy --network edge -p 80:80 --constraint node.role==manager ${socket} traefik:v3.7 --providers.swarm`
+	);
+	const labels = `-l 'traefik.http.routers.a.rule=Host(\`admin.test\`)' -l traefik.http.services.a.loadbalancer.server.port=80`;
+	story.do(`${CREATE} admin --network edge --constraint node.role==worker ${labels} nginx`);
+	story.do('fault block wrk1 4789', 1).do("curl -m 9 -H 'Host: admin.test' mgr1", 2);
+	const isInTrouble = (name: string): boolean =>
+		isInvariantInTrouble({ that: `serves('proxy', 80) && services.${name}.running > 0` }, story.world.view);
+	expect([isInTrouble('admin'), isInTrouble('shop')]).toEqual([true, false]);
 });
 
 test("the last action names a firewall's change without its rules, and several requests as such", () => {

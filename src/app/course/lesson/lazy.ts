@@ -23,4 +23,4 @@ export const FEEDBACK = new Lazy(() => import('./feedback/report-problem.ts'));
 export const RESULT = new Lazy(() => import('./commands/Result.svelte'));
 
 /** Tells whether an invariant's site is losing requests. */
-export const STANDING_REQUESTS = new Lazy(() => import('../../../core/view/ingress/standing-requests.ts'));
+export const INVARIANT_REQUESTS = new Lazy(() => import('../../../core/view/ingress/invariant-requests.ts'));

@@ -4,11 +4,10 @@ import type { ClusterView } from '../cluster.ts';
 import { standingOf } from '../lifetime.ts';
 import { MAX_RECENT, type JourneyView } from '../reducers/journeys.ts';
 import type { RequestView } from '../reducers/requests.ts';
-import { isShownFailing } from '../requests/visitors.ts';
 import { hasLostReceiver, isOutdated } from '../requests/request-journey.ts';
 import { withoutId } from '../text/names.ts';
 import { isStillBlocked } from './access.ts';
-import { failureOf, pathOf, portRequests } from './port-requests.ts';
+import { failureOf, pathOf } from './port-requests.ts';
 
 /** The requests of one command, or of several reloads in the browser. */
 export interface Burst {
@@ -130,26 +129,4 @@ export function burstOf(recent: readonly JourneyView[], view: ClusterView): Burs
 			count: same.length
 		}))
 	};
-}
-
-/** Returns true if requests are failing at a lesson's site, or at a port that its condition says a service serves. */
-export function isInvariantInTrouble({ site, that }: { site?: string; that: string }, view: ClusterView): boolean {
-	const ports = [...that.matchAll(/\bserves\([^,()]+, *(\d+)\)/g)].map(([, port]) => port!);
-	return [...(site ? [site] : []), ...ports].some((one) => isSiteInTrouble(one, view));
-}
-
-/** Returns true if requests to a site are hanging, or are failing for a reason that's still there. */
-function isSiteInTrouble(site: string, view: ClusterView): boolean {
-	const visitors = view.visitors.get(site);
-	if (visitors?.everyMs) {
-		const isAnswered = visitors.lastFailure?.failure.why === 'content';
-		return visitors.isHanging === true || (isShownFailing(visitors) && !isAnswered);
-	}
-	const own = portRequests(view).recent.filter(
-		(one) => String(one.hops[0]!.port) === site || addressOf(one) === site.replace(/\/.*/, '')
-	);
-	// An error page may only mean that the path was wrong, and a closed port that the machine was.
-	return standingRequests(own, view).some(
-		(one) => one.count === 0 || (one.hops.length > 1 && one.status === 0 && failureOf(one) !== undefined)
-	);
 }

@@ -4,7 +4,7 @@
 	import type { InvariantState } from '../../../../core/lesson/run/invariant-watch.ts';
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
-	import { STANDING_REQUESTS } from '../lazy.ts';
+	import { INVARIANT_REQUESTS } from '../lazy.ts';
 	import { useLessonText } from '../lesson-text.ts';
 
 	interface Props {
@@ -21,7 +21,7 @@
 	const settings = useSettings();
 	let t = $derived(settings.t.goals.always);
 	let hasRequests = $derived(source.cluster.journeys.recent.length + source.cluster.visitors.size > 0);
-	let requests = $derived(hasRequests ? STANDING_REQUESTS.current : undefined);
+	let requests = $derived(hasRequests ? INVARIANT_REQUESTS.current : undefined);
 	const SIGNS = { holds: '✓', unknown: '·', gap: '…', partly: '!', broken: '✕' } as const;
 
 	function statusOf(index: number): keyof typeof SIGNS {
