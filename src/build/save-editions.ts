@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { editionName, editionOf, type ArchivedEdition } from '../core/grading/edition.ts';
-import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { checksOf, type Lesson } from '../core/lesson/lesson-types.ts';
 import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { savedEditions } from '../site/editions.ts';
 
@@ -10,7 +10,8 @@ export function saveEditions(lessons: readonly Lesson[]): string[] {
 		.filter(({ language }) => language === SOURCE_LANGUAGE)
 		.filter((lesson) => !savedEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
 	for (const lesson of changed) {
-		const version = lesson.steps.some(({ always }) => always) ? 2 : 1;
+		const isOrdered = lesson.steps.flatMap(checksOf).some(({ follows }) => follows);
+		const version = isOrdered ? 3 : lesson.steps.some(({ always }) => always) ? 2 : 1;
 		const archived: ArchivedEdition = { version, name: editionName(lesson), edition: editionOf(lesson) };
 		appendFileSync(`lessons/editions/${lesson.id}.jsonl`, `${JSON.stringify(archived)}\n`);
 	}

@@ -31,8 +31,8 @@ export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'mi
 
 interface EditionStep extends Pick<Step, 'id' | 'visitors'> {
 	/** The step's goals. `withinMs` is only set in incidents and in steps with tests. */
-	goals: (Pick<Check, 'that' | 'while' | 'holds' | 'test' | 'alone' | 'keep'> & { withinMs?: number })[];
-	/** The step's invariants. Only editions of version 2 have them. */
+	goals: (Pick<Check, 'that' | 'while' | 'holds' | 'follows' | 'test' | 'alone' | 'keep'> & { withinMs?: number })[];
+	/** The step's invariants. Editions of version 1 have none. */
 	always?: Pick<Invariant, 'name' | 'that' | 'site'>[];
 	/** The solution's commands, used to detect steps that were played automatically. */
 	commands: Action[];
@@ -45,8 +45,11 @@ interface EditionStep extends Pick<Step, 'id' | 'visitors'> {
 
 /** An archived lesson edition that learners may have used. */
 export interface ArchivedEdition {
-	/** An edition is saved as version 1 unless it has invariants. Version 1 is a subset of 2, so both are read alike. */
-	version: 1 | 2;
+	/**
+	 * The lowest version that can represent the edition. Version 2 adds invariants, and 3 adds `follows`. Each is a subset
+	 * of the next, so all are read alike.
+	 */
+	version: 1 | 2 | 3;
 	name: string;
 	/** Set on the edition that shipped with 0.3.0, because attempts from that release don't record their edition. */
 	release?: '0.3.0';
@@ -82,10 +85,11 @@ function editionStep(step: Step, isIncident: boolean): EditionStep {
 	return {
 		id,
 		...(visitors && { visitors }),
-		goals: checksOf(step).map(({ that, while: moment, holds, test, alone, keep, withinMs }) => ({
+		goals: checksOf(step).map(({ that, while: moment, holds, follows, test, alone, keep, withinMs }) => ({
 			that,
 			...(moment && { while: moment }),
 			...(holds && { holds }),
+			...(follows && { follows }),
 			...(test && { test }),
 			...(alone && { alone }),
 			...(keep && { keep }),

@@ -104,6 +104,8 @@ export interface Check {
 	withinMs: number;
 	/** If true, the goal becomes unreached again when its condition turns false. */
 	holds?: true;
+	/** If true, the goal can't be reached until the one above it has been. */
+	follows?: true;
 	/** Actions to run on a copy of the cluster before checking the goal on that copy. */
 	test?: Action[];
 	/** If true, the `test` must also pass on a copy that the earlier goals' tests haven't touched. */

@@ -73,7 +73,7 @@ describe('authoring errors give the file, the line and the allowed values', () =
 		[
 			'an unknown key of a check',
 			`${HEAD}## Step {#one}\n${fence('check', 'goal: x', 'than: "true"')}`,
-			'lessons/a-lesson/en.md:11: unknown key `than`. Did you mean `that`? Allowed: goal, that, draw, while, else, within, progress, holds, test, alone.'
+			'lessons/a-lesson/en.md:11: unknown key `than`. Did you mean `that`? Allowed: goal, that, draw, while, else, within, progress, holds, follows, test, alone.'
 		],
 		[
 			'a check with invalid syntax',

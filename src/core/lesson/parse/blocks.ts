@@ -96,6 +96,7 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 			while: check.while,
 			within: check.withinMs,
 			holds: check.holds,
+			follows: check.follows,
 			test: check.test,
 			progress: check.progress,
 			else: check.else.map(({ when }) => when)

@@ -62,9 +62,12 @@ export class BodyParser {
 		for (const [id, line] of this.formerIds) {
 			if (this.ids.has(id)) this.mistakes.report(line, `\`was\` names \`${id}\`, but a step still has this ID.`);
 		}
-		for (const { draw, line } of isIncident ? this.lesson.steps.flatMap(checksOf) : [])
-			if (draw)
-				this.mistakes.report(line, "an incident's goals are only checked on a copy, so they can't have `draw`.");
+		for (const check of isIncident ? this.lesson.steps.flatMap(checksOf) : [])
+			for (const key of (['draw', 'follows'] as const).filter((one) => check[one]))
+				this.mistakes.report(
+					check.line,
+					`an incident's goals are only checked on a copy, so they can't have \`${key}\`.`
+				);
 		for (const { line } of isIncident ? this.lesson.steps.flatMap(({ always = [] }) => always) : [])
 			this.mistakes.report(line, "an incident can't have `always`. Use a `keep` fence or a goal.");
 		const [first] = this.lesson.steps;

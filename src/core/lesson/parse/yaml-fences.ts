@@ -7,7 +7,7 @@ import { notADuration, parseDuration } from './duration.ts';
 import { EXPERIMENT_IDS } from '../experiment/experiment.ts';
 import type { Fence } from './fence.ts';
 import { unknownKey } from '../lesson-error.ts';
-import { NOTE_KINDS, type Check, type Choice, type FigureRow, type GoalNote } from '../lesson-types.ts';
+import { checksOf, NOTE_KINDS, type Check, type Choice, type FigureRow, type GoalNote } from '../lesson-types.ts';
 import type { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
 import { POINTING_KEYS, readPointing } from './pointing.ts';
@@ -16,7 +16,19 @@ import { NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
 
-const CHECK_KEYS = ['goal', 'that', 'draw', 'while', 'else', 'within', 'progress', 'holds', 'test', 'alone'] as const;
+const CHECK_KEYS = [
+	'goal',
+	'that',
+	'draw',
+	'while',
+	'else',
+	'within',
+	'progress',
+	'holds',
+	'follows',
+	'test',
+	'alone'
+] as const;
 const ELSE_KEYS = ['when', 'say', 'advice', ...NOTE_KINDS, 'silent'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
@@ -100,6 +112,17 @@ export class YamlFences {
 		if (typeof alone !== 'boolean') yaml.fail('alone', '`alone` must be true or false.');
 		if (alone && !check.test) yaml.fail('alone', '`alone` repeats a `test`, but this goal has none.');
 		if (alone) check.alone = true;
+		const follows = yaml.get('follows') ?? false;
+		if (typeof follows !== 'boolean') yaml.fail('follows', '`follows` must be true or false.');
+		const previous = checksOf(step).at(-1);
+		if (follows && !previous)
+			yaml.fail('follows', '`follows` waits for the goal above, but this is the first one in its step.');
+		if (follows && (check.test ?? previous?.test))
+			yaml.fail(
+				'follows',
+				'tests run after all other goals, so neither this goal nor the one above can have a `test`.'
+			);
+		if (follows) check.follows = true;
 		return check;
 	}
 

@@ -288,6 +288,8 @@ export class LessonRunner {
 			const state = step.checks[index]!;
 			if (check.test || (state.passed && (step.done || !check.holds))) return;
 			const result = evaluateCheck(check, now, before);
+			const previous = step.checks[index - 1];
+			if (check.follows && !previous?.passed && !previous?.wasReached) result.passed = false;
 			if (state.passed && result.passed) return;
 			step.checks[index] = Object.assign(result, { at: result.passed ? this.sim.now : undefined });
 			if (state.passed || state.wasReached) step.checks[index].wasReached = true;
