@@ -15,6 +15,8 @@ export const folder: ProjectFolderTexts = {
 		openSteps,
 		unused,
 		unchecked,
+		missing,
+		lacksComments,
 		privateFiles
 	}) => `# ${title}
 
@@ -39,6 +41,8 @@ ${notes}
 
 ${toEdit.length > 0 ? `Replace the practice addresses that are left here:\n\n${list(toEdit)}` : ''}
 ${leftOut.length > 0 ? `These had private keys or logins, so they were left out. Create new ones in their place:\n\n${list(leftOut)}` : ''}
+${missing.files.length > 0 ? `Swarmlab can't check these files for passwords, so they were left out. The script needs them. Add them yourself, or tick them when you download the folder again:\n\n${list(missing.files)}` : ''}
+${missing.commands > 0 ? "Swarmlab can't check some of your commands for passwords, so `setup.sh` has `left_out` in their place, and stops there. Run them yourself, or tick them when you download the folder again.\n" : ''}
 ${unused.files.length > 0 ? `You didn't use these Compose files, so they were left out. You can download them in Swarmlab's Files tab:\n\n${list(unused.files)}` : ''}
 ${unused.secrets.length > 0 ? `Nothing uses these secrets and configs, so the script doesn't create them:\n\n${list(unused.secrets)}` : ''}
 ## Run it
@@ -49,13 +53,13 @@ Read \`setup.sh\` first, and delete any experiment that you don't want to repeat
 
 It copies your files, runs your commands, and waits until all services are running. If a command fails, the script stops. Fix the cause and continue with the step's number, such as \`bash setup.sh 12\`. That repeats the whole step, so if it's a loop, first remove the servers that are done.
 
-Swarmlab has added checks such as \`|| exit\` to your commands, so that a loop or a pipe can't hide a failure. What failed in your session may fail in the same way again. Your own script files are unchanged. They run with \`-e\`, unless they look at \`$?\` or went on after an error in your session. Even with \`-e\`, a script can miss a failure in a pipe, before \`&&\` or inside \`ssh\`, so read its output.
+Swarmlab has added checks such as \`|| exit\` to your commands, so that a loop or a pipe can't hide a failure. The commands of your services and containers have none. What failed in your session may fail in the same way again. Your own script files are unchanged. They run with \`-e\`, unless they look at \`$?\` or went on after an error in your session. Even with \`-e\`, a script can miss a failure in a pipe, before \`&&\` or inside \`ssh\`, so read its output.
 
 \`files/MACHINE/\` goes to that machine's home folder, and \`@etc\` stands for \`/etc\`. For later releases, work with those copies, which have the real values.
 
 ## Passwords and keys
 
-Your commands create new keys and random passwords, and \`settings.sh\` asks for the others. It also asks for every setting and argument that Swarmlab doesn't know to be harmless, unless you chose to show it. Check your files before you publish them, including their comments. Keep \`settings.sh\` and \`work/\` private. Your practice data isn't included.
+Your commands create new keys and random passwords, and \`settings.sh\` asks for the others. It also asks for every setting and argument that Swarmlab doesn't know to be harmless, unless you chose to show it. ${lacksComments ? 'Your own comments were removed, because they can have passwords. ' : ''}Check your files before you publish them. Keep \`settings.sh\` and \`work/\` private. Your practice data isn't included.
 
 ${unchecked.length > 0 ? `These are unchecked, because Swarmlab can't parse them. They may still have passwords:\n\n${list(unchecked)}` : ''}
 ${privateFiles.length > 0 ? `These files have passwords or keys, so only their owner can read them (mode 600, or 700 for scripts):\n\n${list(privateFiles)}\nSwarm's secrets and configs aren't affected. But a container that runs as another user can't read such a file through a bind mount, or after \`COPY\`. Pass the file as a secret, or give it to that user with \`chown UID FILE\` or \`COPY --chown=UID\`.\n` : ''}`,

@@ -43,9 +43,10 @@ export const picture = {
 			some: "Every value that Swarmlab doesn't know to be harmless becomes a placeholder, which you fill in before you deploy. Show the ones that aren't secret, and they stay as they are.",
 			none: 'Swarmlab found nothing to hide. Check the folder before you publish it.'
 		},
-		unchecked: 'Unchecked files',
+		unchecked: 'Left out',
 		uncheckedHelp:
-			"Swarmlab can't parse these, so they may still have passwords. Check them before you publish the folder."
+			"Swarmlab can't check these for passwords. Tick the ones that have none, and they go into the folder. The script needs your files and commands, but not your comments.",
+		comments: 'Your comments in files and commands'
 	},
 	link: { session: 'Link the picture to this cluster', figure: 'Link the picture to the live figure' },
 	linkHasInput: "The link contains everything that was typed, including passwords. They aren't hidden there.",

@@ -41,8 +41,10 @@ export const picture: PictureTexts = {
 			some: '凡是不能确定可以公开的值，Swarmlab 都会换成占位符，部署前需要你填写。不用保密的值可以选择显示，它们会原样保留。',
 			none: 'Swarmlab 没有发现需要打码的内容。公开文件夹之前请再检查一遍。'
 		},
-		unchecked: '未检查的文件',
-		uncheckedHelp: 'Swarmlab 无法解析这些内容，里面可能还有密码。公开文件夹之前请自己检查一遍。'
+		unchecked: '没有放入的内容',
+		uncheckedHelp:
+			'Swarmlab 无法检查这些内容里有没有密码。确认没有的请勾选，它们才会放进文件夹。脚本要用到文件和命令，用不到注释。',
+		comments: '你在文件和命令里写的注释'
 	},
 	link: { session: '点击图片时打开这个集群', figure: '点击图片时打开可交互的原图' },
 	linkHasInput: '链接里有输入过的全部内容，其中的密码不会打码。',

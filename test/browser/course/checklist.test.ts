@@ -43,7 +43,7 @@ it("a project's download is one folder, with a README in the learner's language"
 	const button = page.getByRole('button', { name: zhCN.checklist.folder });
 	await button.click();
 	const dialog = page.getByRole('dialog', { name: picture.folder.title });
-	await dialog.getByText('files/laptop/web/site.conf').waitFor();
+	await dialog.getByText(picture.folder.hidden.some).waitFor();
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'checklist/folder');
 	const save = dialog.getByRole('button', { name: picture.save('ZIP') });

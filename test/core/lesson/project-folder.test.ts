@@ -25,9 +25,9 @@ function folderWith(files: Record<string, string>, lines: string[], facts: Parti
 const exported = (
 	files: Record<string, string>,
 	lines: string[] = [],
-	openSteps: string[] = []
+	facts: Partial<ProjectFacts> = {}
 ): Record<string, string> =>
-	Object.fromEntries(folderWith(files, lines, { openSteps }).files.map(({ path, text }) => [path, text]));
+	Object.fromEntries(folderWith(files, lines, facts).files.map(({ path, text }) => [path, text]));
 
 const stackWith = (quoted: string, inUrl: string): string => `services:
   db:
@@ -62,10 +62,14 @@ it.each(['#Winter2026', 'Tr0ub,4dor', 'letmein', '/slash;and&more', '%7 two word
 			'up.sh': `set -e\nexport WORD='${value}'\nssh mgr2 "docker run -e 'ANY=${value}' nginx"\necho Done\n`,
 			'redis.conf': `requirepass "${value}"\n`
 		});
-		const folder = exported(files(password, password.replace('%', '%25')), [
-			`printf '%s' '${password}' | docker secret create b -`,
-			`docker service create -d --secret b -e 'ANY=${password}' redis redis-server --requirepass '${password}'`
-		]);
+		const folder = exported(
+			files(password, password.replace('%', '%25')),
+			[
+				`printf '%s' '${password}' | docker secret create b -`,
+				`docker service create -d --secret b -e 'ANY=${password}' redis redis-server --requirepass '${password}'`
+			],
+			{ included: ['mgr1:/root/redis.conf'], keepsComments: true }
+		);
 		for (const [path, text] of Object.entries(files('__PASSWORD_1__', '__PASSWORD_1__')))
 			expect(folder[`files/mgr1/${path}`], path).toBe(text);
 		expect(folder['setup.sh']!.match(/__PASSWORD_\d+__/g)).toEqual(Array(3).fill('__PASSWORD_1__'));
@@ -111,9 +115,94 @@ it("hides the lesson's password, shows what the learner has chosen, and lists wh
 		/^GREETING=Hello\nOTHER=__PASSWORD_\d__\n$/
 	);
 	expect(JSON.stringify(folder.files)).not.toContain('letmein');
-	expect(folder.unchecked).toEqual(expect.arrayContaining(['files/mgr1/notes.txt', 'files/mgr1/bad.yaml']));
-	expect(folder.unchecked).not.toContain('files/mgr1/.env');
-	expect(folder.files[0]!.text).toMatch(/unchecked[^]*- files\/mgr1\/notes\.txt/);
+	expect(folder.unchecked.map(({ place }) => place)).toEqual(['files/mgr1/notes.txt', 'files/mgr1/bad.yaml']);
+});
+
+it("only has the files and commands that it can't check if they're ticked", () => {
+	const files = {
+		'extra.conf': 'requirepass Geheim4711x\n',
+		'lostfound/app/VERSION': '2.0\n',
+		'lostfound/app/start.sh': `${lesson.cluster.files!.find(({ path }) => path.endsWith('app/start.sh'))!.text}sleep 1\n`
+	};
+	const lines = ["sed -i 's/none/Other4711x/' /etc/hosts"];
+	const folder = folderWith(files, lines);
+	expect(folder.unchecked.map(({ place }) => place)).toEqual(['files/mgr1/extra.conf', `setup.sh: ${lines[0]!}`]);
+	expect(JSON.stringify(folder.files)).not.toContain('4711x');
+	expect(folder.files[0]!.text).toMatch(/left out.*\n\n- files\/mgr1\/extra\.conf\n[^]*left_out/);
+	expect(() => runFolder(folder.files, lesson)).toThrow(/extra\.conf is missing/);
+	const withFile = folderWith(files, lines, { included: [folder.unchecked[0]!.id] });
+	expect(() => runFolder(withFile.files, lesson)).toThrow(/Run it on mgr1 yourself/);
+
+	const ticked = exported(files, lines, { included: folder.unchecked.map(({ id }) => id) });
+	expect(ticked['files/mgr1/extra.conf']).toBe(files['extra.conf']);
+	expect(ticked['setup.sh']).toContain('Other4711x');
+	expect(ticked['setup.sh']).not.toMatch(/^(?:needs|left_out) /m);
+	expect(ticked['README.md']).toMatch(/unchecked[^]*- files\/mgr1\/extra\.conf/);
+});
+
+it("checks settings in comments, and drops the learner's other comments", () => {
+	const stack = (password: string, own: string, after: string): string =>
+		`services:\n  web:\n${own}    image: nginx${after}\n    # DATABASE_URL: postgres://desk:${password}@db:5432/items\n`;
+	const files = { 'stack.yaml': stack('OldPass55', '    # Log in with sunshine\n', ' # or moonlight') };
+	const lines = ['docker volume create data # starlight', 'cp lostfound/compose.yaml a.yaml'];
+	const folder = folderWith(files, lines);
+	const texts = exported(files, lines);
+	expect(texts['files/mgr1/stack.yaml']).toBe(stack('__PASSWORD_2__', '', ''));
+	expect(texts['files/mgr1/a.yaml']).toMatch(/^# For development/);
+	expect(texts['setup.sh']).toContain("run mgr1 'docker volume create data'\n");
+	expect(texts['settings.sh']!.match(/^PASSWORD\w+/gm)).toEqual(['PASSWORD_1']);
+	expect(folder).toMatchObject({ hasComments: true, unchecked: [] });
+	expect(folder.hidden.map(({ value }) => value)).toContain('OldPass55');
+	expect(exported(files, lines, { keepsComments: true })['files/mgr1/stack.yaml']).toBe(
+		files['stack.yaml'].replace('OldPass55', '__PASSWORD_2__')
+	);
+});
+
+it.each(['a,b c', 'sunshine', 'correct horse', 'p@ss:wo*rd', '8642', "it's-me", '芝麻开门'])(
+	'has %s nowhere once it is listed as hidden',
+	(password) => {
+		const files = {
+			'.env': `DB_PASSWORD="${password}"\n`,
+			'NOTES.md': `Use ${password} to log in, or redis://:${encodeURIComponent(password)}@db.\n`,
+			'extra.conf': `user default on >${password} allkeys\n`,
+			'up.sh': `# Try ${password}\necho "Log in with ${password}."\ngrep "${password}" .env\n`
+		};
+		const included = folderWith(files, []).unchecked.map(({ id }) => id);
+		const folder = folderWith(files, [], { included, keepsComments: true });
+		expect(folder.hidden.map(({ value }) => value)).toEqual([password]);
+		expect(folder.files.filter(({ path }) => path.slice('files/mgr1/'.length) in files)).toHaveLength(4);
+		for (const form of [password, encodeURIComponent(password)])
+			expect(JSON.stringify(folder.files)).not.toContain(form);
+	}
+);
+
+it('hides a value before it shortens or quotes the text around it', () => {
+	const password = "Xk82{mQ7:v'Lp3";
+	const { files } = folderWith({ '.env': `PASSWORD="${password}"\n`, [`old ${password}/a.env`]: 'TZ=UTC\n' }, [
+		`docker service create -d -e "PW=${password}" -e 'K=-----BEGIN PRIVATE KEY-----' nginx`,
+		`cd "old ${password}"`,
+		'docker volume create data'
+	]);
+	expect(JSON.stringify(files)).not.toMatch(/Xk82|mQ7|Lp3/);
+});
+
+it("never puts the new password into a page that only happens to have the old one's word", () => {
+	const files = { '.env': 'PASSWORD=cinema\n', 'index.html': '<p>Our cinema is open.</p>\n' };
+	const folder = exported(files, [], { included: ['mgr1:/root/index.html'] });
+	expect(folder['files/mgr1/index.html']).toBe('<p>Our *** is open.</p>\n');
+});
+
+it.each([
+	'docker service create -d --name poll alpine',
+	'docker run -d --restart always alpine',
+	'docker create alpine',
+	'sudo docker run -itd alpine'
+])("leaves the container's own command alone in %s", (start) => {
+	const script = 'while true; do mkdir /tmp/a; wget -q web | cat; sleep 600; done';
+	const line = `${start} sh -c "${script}"`;
+	const shown = folderWith({}, [line]).hidden.map(({ value }) => value);
+	const setup = exported({}, [line, `ssh mgr2 '${line.replace('poll', 'other')}'`], { shown })['setup.sh']!;
+	expect(setup.split(` sh -c "${script}"`)).toHaveLength(3);
 });
 
 it('deploys with a hidden value that needs special characters', () => {
@@ -129,7 +218,8 @@ it('deploys with a hidden value that needs special characters', () => {
 
 it('gives each file a name that any system can unpack, and that setup.sh uses', () => {
 	const names = ['a\\b', 'a_b', 'A_B', 'what?', 'c:d'];
-	const folder = exported(Object.fromEntries(names.map((name) => [name, name])));
+	const included = names.map((name) => `mgr1:/root/${name}`);
+	const folder = exported(Object.fromEntries(names.map((name) => [name, name])), [], { included });
 	const copies = [...folder['setup.sh']!.matchAll(/^copy mgr1 (files\/mgr1\/[^/\s]+) '?([^'\n]+)/gm)];
 	expect(copies.map(([, path, target]) => [path, folder[path!], target])).toEqual(
 		['a_b', 'a_b.2', 'A_B.3', 'what_', 'c_d'].map((path, i) => [`files/mgr1/${path}`, names[i], names[i]])
@@ -162,7 +252,7 @@ it('keeps the first run of a command if the second one needs it', () => {
 });
 
 it("says that a project isn't finished, and doesn't claim that services are running", () => {
-	const folder = exported({}, [], ['Get it running']);
+	const folder = exported({}, [], { openSteps: ['Get it running'] });
 	expect(folder['README.md']).toMatch(/isn't finished[^]*- Get it running\n/);
 	expect(folder['setup.sh']).toMatch(/no services[^]*wasn't finished/);
 	expect(folder['setup.sh']).not.toMatch(/^finish$/m);

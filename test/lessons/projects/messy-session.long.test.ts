@@ -101,7 +101,7 @@ secrets:
 		'fault power off srv3'
 	);
 
-	const folder = folderOf(play);
+	const folder = folderOf(play, true);
 	const setup = folder.find(({ path }) => path === 'setup.sh')!.text;
 	console.log(`${play.world.inputs.length} inputs, ${setup.match(/^(run|retry|remember) /gm)!.length} commands kept`);
 	// The script lists the nodes once by itself, to make them join the new ingress network.
@@ -159,7 +159,7 @@ test("passwords and keys aren't exported, however they were entered", () => {
 	play.world.writeFile('laptop', '.docker/config.json', '{"auths": {"x": {"auth": "sesame"}}}');
 	play.world.writeFile('laptop', 'acme.json', 'sesame');
 	run(play, 'laptop', 'true');
-	const text = folderOf(play)
+	const text = folderOf(play, true)
 		.map((file) => file.text)
 		.join('\n');
 	expect(text.match(/.*(sesame|PRIVATE KEY|\$2y\$|=postgres).*/g)).toBeNull();
@@ -193,7 +193,7 @@ test('a stack file that was edited in the shell is deployed in its last version'
 	);
 	type('srv1', deploy, 'systemctl restart docker');
 
-	const folder = folderOf(play);
+	const folder = folderOf(play, true);
 	const text = (name: string): string | undefined => folder.find(({ path }) => path.endsWith(name))?.text;
 	expect(text('site.yml')).toMatch(/alpine\n.*__HASH_1_ESCAPED__/);
 	expect(text('setup.sh')).not.toMatch(/draft|--label/);
@@ -213,6 +213,6 @@ test('minified files are exported', { tags: 'full', timeout: 60_000 }, () => {
 	texts.forEach((text, i) => play.world.writeFile('srv1', `${i}.js`, text));
 	play.world.writeFile('laptop', 'spaces.js', texts[2]!);
 	run(play, 'laptop', 'true');
-	const exported = folderOf(play).map(({ text }) => text);
+	const exported = folderOf(play, true).map(({ text }) => text);
 	expect(texts.map((text) => exported.includes(text))).not.toContain(false);
 });

@@ -11,14 +11,14 @@ import { folder as words } from '../../../src/languages/en/folder.ts';
 
 export const NEW_PASSWORD = 'brand-new-4821';
 
-export function folderOf({ world, lesson }: LessonPlay): FolderFile[] {
+/** @param ticksAll true to include the files and commands that can't be checked, as a learner does in the dialog */
+export function folderOf({ world, lesson }: LessonPlay, ticksAll = false): FolderFile[] {
 	const notes = lesson.steps.flatMap(({ blocks }) => blocks).find((block) => block.type === 'download')!.markdown;
-	return projectFolder(world.recording(), (from) => new World(from), {
-		title: lesson.title,
-		notes,
-		openSteps: [],
-		words
-	}).files;
+	const facts = { title: lesson.title, notes, openSteps: [], words };
+	const folderWith = (included: string[]) =>
+		projectFolder(world.recording(), (from) => new World(from), { ...facts, included });
+	const { files, unchecked } = folderWith([]);
+	return ticksAll && unchecked.length > 0 ? folderWith(unchecked.map(({ id }) => id)).files : files;
 }
 
 export const run = (play: LessonPlay, node: string, text: string): RunResult =>

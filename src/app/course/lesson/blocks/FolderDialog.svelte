@@ -1,5 +1,7 @@
-<!-- @component The dialog that saves a project as a folder for real servers. It lists what's hidden, and what's unchecked. -->
+<!-- @component The dialog that saves a project as a folder for real servers. It lists what's hidden, and what's left out. -->
 <script lang="ts">
+	import { SvelteSet } from 'svelte/reactivity';
+	import type { Choices } from '../../../../core/lesson/export/folder/setup.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import HiddenValues from '../../../cluster/pictures/HiddenValues.svelte';
 	import SaveDialog from '../../../cluster/pictures/SaveDialog.svelte';
@@ -8,8 +10,8 @@
 	import { download } from '../../../ui/dom/download.ts';
 
 	interface Props {
-		/** Builds the folder, and leaves the values in `shown` as they are. */
-		pack: (shown: string[]) => Promise<ZippedFolder>;
+		/** Builds the folder, with what the learner has chosen to leave in. */
+		pack: (choices: Choices) => Promise<ZippedFolder>;
 		language: Language;
 		onclose: () => void;
 	}
@@ -19,6 +21,8 @@
 	/** The folder with all values hidden. */
 	let folder = $state.raw<ZippedFolder>();
 	let shown = $state.raw<ReadonlySet<string>>(new Set());
+	const included = new SvelteSet<string>();
+	let keepsComments = $state(false);
 	let phase = $state<'packing' | 'ready' | 'saved' | 'failed'>('packing');
 
 	async function attempt(job: () => Promise<'ready' | 'saved'>): Promise<void> {
@@ -33,13 +37,16 @@
 
 	const start = (): Promise<void> =>
 		attempt(async () => {
-			folder = await pack([]);
+			folder = await pack({});
 			return 'ready';
 		});
 
 	const save = (): Promise<void> =>
 		attempt(async () => {
-			const { name, zip } = shown.size > 0 ? await pack([...shown]) : folder!;
+			const hasChosen = shown.size > 0 || included.size > 0 || keepsComments;
+			const { name, zip } = hasChosen
+				? await pack({ shown: [...shown], included: [...included], keepsComments })
+				: folder!;
 			download(zip, name, 'application/zip');
 			return 'saved';
 		});
@@ -60,21 +67,30 @@
 >
 	<div class="body">
 		{#if folder}
+			{#if folder.unchecked.length > 0 || folder.hasComments}
+				<fieldset>
+					<legend>{t.folder.unchecked}</legend>
+					<p>{t.folder.uncheckedHelp}</p>
+					{#each folder.unchecked as { id, place } (id)}
+						<label>
+							<input
+								type="checkbox"
+								checked={included.has(id)}
+								onchange={() => included.delete(id) || included.add(id)}
+							/><code>{place}</code>
+						</label>
+					{/each}
+					{#if folder.hasComments}
+						<label><input type="checkbox" bind:checked={keepsComments} />{t.folder.comments}</label>
+					{/if}
+				</fieldset>
+			{/if}
 			<HiddenValues
 				values={folder.hidden}
 				{shown}
 				t={{ ...t.hidden, ...t.folder.hidden }}
 				onchange={(values) => (shown = values)}
 			/>
-			{#if folder.unchecked.length > 0}
-				<details open>
-					<summary>{t.folder.unchecked}</summary>
-					<p>{t.folder.uncheckedHelp}</p>
-					<ul>
-						{#each folder.unchecked as place (place)}<li><code>{place}</code></li>{/each}
-					</ul>
-				</details>
-			{/if}
 		{:else if phase === 'failed'}
 			<button class="button" onclick={() => void start()}>{t.retry}</button>
 		{:else}
@@ -94,9 +110,16 @@
 		overflow-y: auto;
 	}
 
-	summary {
+	fieldset {
+		min-width: 0;
+		margin: 0;
+		padding: 0;
+		border: 0;
+	}
+
+	legend {
+		padding: 0;
 		font-weight: 600;
-		cursor: pointer;
 	}
 
 	p {
@@ -104,10 +127,16 @@
 		color: var(--ink-2);
 	}
 
-	ul {
-		margin: 0;
-		padding-inline-start: 1.25rem;
-		list-style: disc;
+	label {
+		display: flex;
+		align-items: center;
+		gap: 0.5rem;
+		min-height: var(--hit);
+		overflow-wrap: anywhere;
+	}
+
+	input {
+		flex: none;
 	}
 
 	progress {

@@ -1,4 +1,5 @@
 import { mount, unmount } from 'svelte';
+import type { Choices } from '../../../../core/lesson/export/folder/setup.ts';
 import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
 import type { Recording } from '../../../../core/world/recording.ts';
@@ -19,8 +20,8 @@ export function saveFolder(session: Session, language: Language, notes?: string)
 	const facts = { title, notes: notes ?? fence?.markdown ?? '', openSteps: open.map((step) => step.title) };
 	// The folder that's saved has to come from the same recording as the list of its values.
 	let recording: Recording | undefined;
-	const pack = async (shown: string[]): Promise<ZippedFolder> =>
-		useTool('zippedFolder', (recording ??= await session.recording()), language, { ...facts, shown });
+	const pack = async (choices: Choices): Promise<ZippedFolder> =>
+		useTool('zippedFolder', (recording ??= await session.recording()), language, { ...facts, ...choices });
 	const onclose = (): void => void unmount(dialog);
 	const dialog = mount(FolderDialog, { target: document.body, props: { pack, language, onclose } });
 }

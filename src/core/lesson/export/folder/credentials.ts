@@ -1,11 +1,12 @@
-import { escapeRegExp } from '../../../formats/regex/escape.ts';
-import { HASH, isDistinctive, type Hidden } from '../../../redaction/hidden.ts';
+import { HASH, type Hidden } from '../../../redaction/hidden.ts';
 import { Excerpt } from '../../../redaction/setup/excerpt.ts';
 import { isScript, MAX_FILE_LENGTH, scanFile } from '../../../redaction/setup/file-values.ts';
 import { baseName, Knowledge, Scan, type Found } from '../../../redaction/setup/scan.ts';
 import { scanLine } from '../../../redaction/setup/shell-values.ts';
 import { lineOf } from './effects.ts';
 import type { History, TypedCommand } from './history.ts';
+import { lineOfExcerpt, Replacements } from './replacements.ts';
+import { repeatsOf } from './repeats.ts';
 
 /** A hidden value or a hash from the simulation, which is replaced by a placeholder in the exported folder. */
 export interface Credential extends Hidden {
@@ -13,6 +14,10 @@ export interface Credential extends Hidden {
 	name: string;
 	/** The command that generated the value, if any. It can be rerun to generate a fresh value. */
 	source: TypedCommand | undefined;
+	/** True if any of its names or uses says that it's a password. */
+	isPassword: boolean;
+	/** False as long as it has only been replaced in comments, so that the setup works without it. */
+	isNeeded: boolean;
 }
 
 /** A file's text, or without a path, a command. */
@@ -28,11 +33,16 @@ interface Options {
 	supplied: readonly string[];
 	/** The values that the learner has chosen to leave in. */
 	shown: readonly string[];
+	/** True if the learner has chosen to leave in the comments that we can't check. */
+	keepsComments: boolean;
 }
 
-const PLACEHOLDER = /(__[A-Z][A-Z\d_]{1,60}?__)/;
-/** Matches the files that visitors get to read. A password that's a plain word is only a word there. */
+/** Matches the files that visitors get to read. */
 const PROSE = /\.(?:html?|md|css|js)$/;
+/** Matches a file that only has a version number. */
+const VERSION = /^v?\d{1,3}(?:\.\d{1,3}){0,2}\s*$/;
+
+type Scanned = Pick<Scan, 'found' | 'comments' | 'freeTexts' | 'isChecked'>;
 
 /** Replaces the values that aren't known to be harmless with placeholders, one for each value. */
 export class Credentials {
@@ -50,7 +60,7 @@ export class Credentials {
 		private readonly options: Options
 	) {
 		this.commands = history.filter((entry) => entry.type === 'typed');
-		this.suppliedLines = new Set(options.supplied.flatMap((text) => text.split('\n')));
+		this.suppliedLines = new Set(options.supplied.flatMap((text) => text.split('\n').map((line) => line.trim())));
 		const files = history.flatMap((entry) => (entry.type === 'saved' ? [entry.file] : entry.written));
 		const sources: Source[] = [
 			...new Map(files.map(({ path, text = '' }) => [`${path}\n${text}`, { path, text }])).values(),
@@ -77,57 +87,68 @@ export class Credentials {
 		for (const source of sources) for (const found of this.scan(source).found) this.add('PASSWORD', found);
 	}
 
-	/** Returns false if a file or a command has parts that couldn't be parsed. */
+	/** Returns false if the learner has written parts of a file or a command that couldn't be parsed. */
 	isChecked(source: Source): boolean {
-		return this.scan(source).isChecked;
+		const { found, isChecked } = this.scan(source);
+		if (isChecked || source.path === undefined) return isChecked;
+		if (VERSION.test(source.text) && /version/i.test(baseName(source.path))) return true;
+		// The rest is the lesson's, so it's enough that we understand the learner's lines, and hide the same in them.
+		const lines = source.text.split('\n');
+		const text = lines.filter((line) => /^#!/.test(line) || !this.suppliedLines.has(line.trim())).join('\n');
+		const own = this.scan({ ...source, text });
+		return own.isChecked && own.found.every(({ value }) => found.some((one) => one.value === value));
+	}
+
+	/** Returns true if a file or a command has comments by the learner that we can't check. */
+	hasComments(source: Source): boolean {
+		return this.scan(source).comments.some(({ isChecked }) => !isChecked);
 	}
 
 	/** Redacts a file or a command. */
 	redact(source: Source): string {
-		const { found, isChecked } = this.scan(source);
+		const { found, comments, freeTexts, isChecked } = this.scan(source);
 		const text = this.withoutHashes(source.text);
-		const signs = text.split('');
-		const taken = new Set<number>();
+		const result = new Replacements(text);
+		if (!this.options.keepsComments)
+			for (const { excerpt, isChecked } of comments) if (!isChecked) result.removeComment(excerpt);
 		for (const one of found) {
 			const credential = this.add('PASSWORD', one);
-			const places = one.excerpt.places.filter((place) => place !== undefined);
-			if (!credential || places.some(([pos]) => taken.has(pos))) continue;
-			// The quotes between a value's characters stay, so that they're still balanced.
-			for (const [pos, end] of places) signs.fill('', pos, end);
-			for (const [pos] of places) taken.add(pos);
-			const isEscaped = places.some(([pos, end]) => text.slice(pos, end) === '$$');
-			signs[places[0]![0]] = `__${credential.name}${isEscaped ? '_ESCAPED' : ''}__`;
+			if (credential && result.replace(one.excerpt, credential.name) && !one.isInComment) credential.isNeeded = true;
 		}
-		return this.withoutRepeats(signs.join(''), !isChecked && !PROSE.test(source.path ?? ''));
+		const whole = Excerpt.of(text);
+		for (const { excerpt } of comments) this.replaceRepeats(result, excerpt, 'comment');
+		for (const one of freeTexts) this.replaceRepeats(result, one, 'unknown');
+		this.replaceRepeats(result, whole, isChecked ? 'code' : PROSE.test(source.path ?? '') ? 'prose' : 'unknown');
+		return result.toString();
 	}
 
 	/** Redacts any other text, such as a path or a program's output, in which the values can reappear. */
-	redactRepeats(text: string): string {
-		const whole = this.byValue.get(text.trim());
-		return whole && !this.known.names.has(whole.value)
-			? text.replace(whole.value, `__${whole.name}__`)
-			: this.withoutRepeats(this.withoutHashes(text), false);
+	redactRepeats(given: string): string {
+		const whole = this.byValue.get(given.trim());
+		if (whole && !this.known.names.has(whole.value)) {
+			whole.isNeeded = true;
+			return given.replace(whole.value, `__${whole.name}__`);
+		}
+		const text = this.withoutHashes(given);
+		const result = new Replacements(text);
+		this.replaceRepeats(result, Excerpt.of(text), 'code');
+		return result.toString();
 	}
 
 	/**
-	 * Replaces the values where no parser has found them. A plain word such as `postgres` may mean something else there.
-	 * @param hasSettings true if a plain word counts at the end of a line, as in `requirepass letmein`
+	 * Replaces the values where no parser has found them.
+	 * @param kind what the text is. In code that has been parsed, a plain word such as `postgres` means something else.
 	 */
-	private withoutRepeats(text: string, hasSettings: boolean): string {
-		let hidden = text;
-		for (const { name, value } of this.all.toSorted((a, b) => b.value.length - a.value.length)) {
-			if (!hidden.includes(value) || this.known.names.has(value) || value.length > MAX_FILE_LENGTH / 10) continue;
-			const literal = escapeRegExp(value);
-			const pattern = isDistinctive(value)
-				? String.raw`(?<![A-Za-z\d])${literal}(?![A-Za-z\d])`
-				: hasSettings && value.length >= 4 && String.raw`(?<=\S[ \t]{1,40}["']?|[=:]["']?)${literal}(?=["']?[;,]?\r?$)`;
-			if (!pattern) continue;
-			hidden = hidden
-				.split(PLACEHOLDER)
-				.map((part, i) => (i % 2 === 0 ? part.replace(new RegExp(pattern, 'gm'), `__${name}__`) : part))
-				.join('');
+	private replaceRepeats(result: Replacements, text: Excerpt, kind: 'code' | 'comment' | 'prose' | 'unknown'): void {
+		for (const credential of this.all.toSorted((a, b) => b.value.length - a.value.length)) {
+			if (this.known.names.has(credential.value) || credential.value.length > MAX_FILE_LENGTH / 10) continue;
+			for (const { excerpt, isWord, isSetting } of repeatsOf(credential, text)) {
+				if (isWord && (kind === 'code' || this.suppliedLines.has(lineOfExcerpt(result.text, excerpt)))) continue;
+				// A word in a page may only happen to be the password. Visitors mustn't get the new one in its place.
+				if (isWord && kind === 'prose' && !isSetting && credential.value.length > 3) result.blank(excerpt);
+				else if (result.replace(excerpt, credential.name) && kind !== 'comment') credential.isNeeded = true;
+			}
 		}
-		return hidden;
 	}
 
 	private withoutHashes(text: string): string {
@@ -137,24 +158,32 @@ export class Credentials {
 		});
 	}
 
-	private scan(source: Source): { found: Found[]; isChecked: boolean } {
-		if (source.text.length > MAX_FILE_LENGTH) return { found: [], isChecked: false };
+	private scan(source: Source): Scanned {
+		if (source.text.length > MAX_FILE_LENGTH) return { found: [], comments: [], freeTexts: [], isChecked: false };
 		const { path } = source;
 		const text = this.withoutHashes(source.text);
 		const scan = new Scan(this.known);
 		if (path === undefined) scanLine(Excerpt.of(text), scan);
 		else scanFile(path, Excerpt.of(text), scan);
+		const isSupplied = (excerpt: Excerpt): boolean => this.suppliedLines.has(lineOfExcerpt(text, excerpt));
 		// The lesson's own scripts are full of messages and patterns, so only their passwords are hidden.
-		const isSupplied = ({ excerpt, isPassword }: Found): boolean => {
-			const [pos] = excerpt.places[0]!;
-			const line = text.slice(text.lastIndexOf('\n', pos) + 1).split('\n', 1)[0]!;
-			return !isPassword && path !== undefined && isScript(path, text) && this.suppliedLines.has(line);
-		};
-		return { found: scan.found.filter((one) => !isSupplied(one)).map(decodedInUrl), isChecked: scan.isChecked };
+		const isLessonScript = (excerpt: Excerpt): boolean =>
+			path !== undefined && isScript(path, text) && isSupplied(excerpt);
+		const comments = scan.comments.filter(({ excerpt }) => !isSupplied(excerpt));
+		const inSettings = new Set(comments.flatMap(({ excerpt, isChecked }) => (isChecked ? excerpt.places : [])));
+		// An unusual word in free text is only a guess, which mustn't be replaced in all other files.
+		const counts = ({ excerpt, isPassword, isInComment }: Found): boolean =>
+			isPassword || (isInComment ? inSettings.has(excerpt.places[0]) : !isLessonScript(excerpt));
+		const found = scan.found.filter(counts).map(decodedInUrl);
+		return { found, comments, freeTexts: scan.freeTexts, isChecked: scan.isChecked };
 	}
 
-	private add(kind: 'PASSWORD' | 'HASH', { value, label }: Hidden): Credential | undefined {
-		if (this.byValue.has(value)) return this.byValue.get(value);
+	private add(
+		kind: 'PASSWORD' | 'HASH',
+		{ value, label, isPassword = true }: Hidden & Partial<Found>
+	): Credential | undefined {
+		const known = this.byValue.get(value);
+		if (known) return Object.assign(known, { isPassword: known.isPassword || isPassword });
 		if (this.options.shown.includes(value))
 			return void this.shown.set(value, this.shown.get(value) ?? { value, label });
 		const source = this.commands.find(
@@ -171,7 +200,14 @@ export class Credentials {
 				) &&
 				!/secret create/.test(text)
 		);
-		const credential = { name: `${kind}_${++this.counts[kind]}`, value, label, source };
+		const credential = {
+			name: `${kind}_${++this.counts[kind]}`,
+			value,
+			label,
+			source,
+			isPassword,
+			isNeeded: kind === 'HASH' || source !== undefined
+		};
 		this.all.push(credential);
 		this.byValue.set(value, credential);
 		return credential;

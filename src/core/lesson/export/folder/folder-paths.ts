@@ -7,10 +7,13 @@ export class FolderPaths {
 	/** The paths in lower case, because those systems ignore case. */
 	private readonly taken = new Set<string>();
 
+	/** @param hide replaces hidden values, which couldn't be recognised once their characters have changed */
+	constructor(private readonly hide: (path: string) => string) {}
+
 	of(file: FileVersion): string {
 		const known = this.paths.get(keyOf(file));
 		if (known !== undefined) return known;
-		const name = shortPath(file.path)
+		const name = this.hide(shortPath(file.path))
 			.replace(/^\//, '@')
 			.replace(/[\\:*?"<>|\p{Cc}]|[. ](?=\/|$)/gu, '_');
 		const wanted = `files/${file.machine}/${name}`;

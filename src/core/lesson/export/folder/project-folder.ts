@@ -1,4 +1,4 @@
-import { commentText } from '../../../formats/shell-quote.ts';
+import { commentText, shellQuote } from '../../../formats/shell-quote.ts';
 import type { Hidden } from '../../../redaction/hidden.ts';
 import type { ClusterShape } from '../../../world/cluster-shape.ts';
 import type { Recording } from '../../../world/recording.ts';
@@ -6,25 +6,24 @@ import type { World } from '../../../world/world.ts';
 import { isMark, upToMark } from '../../run/test-marks.ts';
 import { domainOf, settingsOf, variableOf, withPlaceholders } from './settings.ts';
 import { setupFunctions } from './setup-functions.ts';
-import { laptopOf, setupOf, type FolderFile } from './setup.ts';
+import { laptopOf, setupOf, type Choices, type FolderFile, type Unchecked } from './setup.ts';
 import type { ProjectFolderTexts, ReadmeFacts } from './texts.ts';
 
-export interface ProjectFacts {
+export interface ProjectFacts extends Choices {
 	title: string;
 	/** Markdown for the README. */
 	notes: string;
 	/** The titles of the steps that the learner hasn't passed. */
 	openSteps: readonly string[];
-	/** The values that the learner has chosen to leave in. */
-	shown?: readonly string[];
 }
 
 export interface ProjectFolder {
 	files: FolderFile[];
 	/** The values that have a placeholder, or would have one if they weren't shown. The script generates the others. */
 	hidden: Hidden[];
-	/** The files and commands that couldn't be parsed. */
-	unchecked: string[];
+	unchecked: Unchecked[];
+	/** True if the learner has written comments that we can't check. They're dropped, unless the learner keeps them. */
+	hasComments: boolean;
 }
 
 /** Matches the values that need no quotes in any file. setup.sh accepts the same characters. */
@@ -37,16 +36,16 @@ const PLAIN = /^[\w@:/.+=-]*$/;
 export function projectFolder(
 	whole: Recording,
 	create: (beginning: Recording) => World,
-	{ title, notes, openSteps, shown = [], words }: ProjectFacts & { words: ProjectFolderTexts }
+	{ title, notes, openSteps, words, ...choices }: ProjectFacts & { words: ProjectFolderTexts }
 ): ProjectFolder {
 	// If the learner is watching a failed test, cut the test's commands off the end of the recording.
 	const recording = whole.inputs.some((input) => isMark(input, 'copy')) ? upToMark(whole, 'copy') : whole;
 	const { cluster } = recording;
-	const { files, lines, credentials, ...facts } = setupOf(
+	const { files, lines, credentials, unchecked, hasComments, ...facts } = setupOf(
 		recording,
 		create({ ...recording, inputs: [], end: 0 }),
 		words,
-		shown
+		choices
 	);
 	const places = [...files, ...lines.map((text) => ({ path: `setup.sh: ${commentText(text)}`, text }))];
 	const placeOf = (name: string): string | undefined => places.find(({ text }) => text.includes(`__${name}_`))?.path;
@@ -65,9 +64,10 @@ export function projectFolder(
 	);
 	// Renumber the passwords, because unused passwords leave gaps.
 	const passwords = used.map(({ name }) => name).filter((name) => name.startsWith('PASSWORD_'));
-	const asked = passwords.toSorted((a, b) => Number(remembered.includes(a)) - Number(remembered.includes(b)));
+	const entered = used.filter(({ name, isNeeded }) => isNeeded && !remembered.includes(name));
+	const isEntered = (name: string): boolean => entered.some((one) => one.name === name);
+	const asked = passwords.toSorted((a, b) => Number(isEntered(b)) - Number(isEntered(a)));
 	const renumber = (name: string): string => (asked.includes(name) ? `PASSWORD_${asked.indexOf(name) + 1}` : name);
-	const entered = used.filter(({ name }) => !remembered.includes(name));
 	// A value that had other characters isn't always a password, so it has to be possible to enter it again.
 	const verbatim = entered.filter(({ name, value }) => name.startsWith('HASH') || !PLAIN.test(value));
 	const labelOf = ({ label }: Hidden): string =>
@@ -90,6 +90,8 @@ export function projectFolder(
 		laptop,
 		openSteps,
 		...facts,
+		unchecked: unchecked.filter(({ id }) => choices.included?.includes(id)).map(({ place }) => place),
+		lacksComments: hasComments && !choices.keepsComments,
 		servers: servers.map(({ name }) => name),
 		needsDocker: servers.every(({ installed }) => installed !== false),
 		names: namesOf(cluster),
@@ -106,7 +108,7 @@ laptop='${laptop ?? ''}'
 settings='${settings.map(({ name }) => name).join(' ')}'
 values='${remembered.map(renumber).join(' ')}'
 verbatim='${verbatim.map(({ name }) => renumber(name)).join(' ')}'
-prepare "$@"
+${facts.missing.files.map((path) => `needs ${shellQuote(path)}\n`).join('')}prepare "$@"
 
 ${steps.map((line) => line.replace(/(?<=^remember )\w+/, renumber)).join('\n')}
 
@@ -125,10 +127,15 @@ ${ending.join('\n')}
 		...files
 	];
 	const renumbered = (text: string): string => text.replace(/(?<=__)PASSWORD_\d+(?=__|_ESCAPED__)/g, renumber);
+	// The values of what's left out are listed too, because the learner may still tick it.
+	const hidden = credentials.all.filter(({ name, source, isNeeded }) =>
+		placeOf(name) ? !remembered.includes(name) : isNeeded && !source
+	);
 	return {
-		files: folder.map((file) => ({ ...file, text: renumbered(file.text) })),
-		hidden: [...entered, ...credentials.shown.values()].map(({ value, label }) => ({ value, label })),
-		unchecked: facts.unchecked.map(renumbered)
+		files: folder.map((file) => ({ ...file, path: renumbered(file.path), text: renumbered(file.text) })),
+		hidden: [...hidden, ...credentials.shown.values()].map(({ value, label }) => ({ value, label })),
+		unchecked: unchecked.map(({ id, place }) => ({ id, place: renumbered(place) })),
+		hasComments
 	};
 }
 

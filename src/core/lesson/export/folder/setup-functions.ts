@@ -51,6 +51,17 @@ copy() {
 	(save_file "$1" "$path" "$filled" "${'$'}{4:-}" >/dev/null) || failed
 }
 
+# needs FILE: stops before anything is changed, if a file that was left out of the download is still missing.
+needs() {
+	[ -f "$1" ] || stop "$1 is missing, because Swarmlab couldn't check it for passwords. See README.md."
+}
+
+# left_out MACHINE: stands for a command that was left out of the download.
+left_out() {
+	begin "$1: a command that was left out" || return 0
+	stop "Swarmlab couldn't check this command for passwords. Run it on $1 yourself, then continue with: bash setup.sh $((number + 1))"
+}
+
 # create_private MACHINE PATH: creates the file that the next step writes a password to, so that others can never read it.
 create_private() {
 	begin "$1: private file $2" || return 0

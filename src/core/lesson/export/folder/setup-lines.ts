@@ -73,7 +73,7 @@ export function commandLines(command: Command, context: LineContext): string[] {
 		...after,
 		...(file
 			? [
-					`remember ${made.name} ${file.machine} ${quoted(`set -o pipefail; grep . ${shellQuote(shortPath(file.path))} | tail -n 1${file.text!.includes(`=${made.value}`) ? ' | cut -d= -f2-' : ''}`)}`
+					`remember ${made.name} ${file.machine} ${quoted(`set -o pipefail; grep . ${shellQuote(context.generalize(shortPath(file.path), ''))} | tail -n 1${file.text!.includes(`=${made.value}`) ? ' | cut -d= -f2-' : ''}`)}`
 				]
 			: []),
 		...(has(/^docker (stack|network) rm$/) ? ['sleep 15'] : []),
@@ -106,7 +106,7 @@ function commandText({ typed, definitions }: Command, context: LineContext): Ret
 		if (made) return `${ASSIGNED.exec(one.text)?.[0] ?? ''}'__${made.name}__'; `;
 		return one.text.startsWith('alias ') ? `shopt -s expand_aliases; ${textOf(one)}\n` : `${textOf(one)}; `;
 	});
-	if (typed.cwd !== HOME) before.unshift(`cd ${shellQuote(shortPath(typed.cwd))} || exit; `);
+	if (typed.cwd !== HOME) before.unshift(`cd ${shellQuote(generalize(shortPath(typed.cwd), ''))} || exit; `);
 	let text = textOf(typed);
 	if (typed.code === INTERRUPTED) text = text.replace(/service (create|update|scale)/, '$& --detach');
 	if (!text.includes('|') && typed.programs.some(({ output }) => /\[y[/|]n\]|\(y\|n\)/i.test(output)))
@@ -116,13 +116,14 @@ function commandText({ typed, definitions }: Command, context: LineContext): Ret
 	);
 	// The script has already created the folders for `mkdir`, and doesn't create the files that `rm` discarded.
 	const strict = strictCommand(before.join('') + text, { failures, findFile, isIdempotent: true });
+	const hasRunApt = typed.programs.some(({ name }) => /^apt(-get)?$/.test(name)) || !/\bdocker /.test(text);
 	return {
 		...strict,
 		text: strict.text
 			// Don't let the deploy block, because its image may only be pushed later. `settle` does the waiting instead.
 			.replace(/(stack deploy.{0,500}) --detach=false/, '$1')
 			// Always pass -y, because the real apt may prompt for dependencies that aren't simulated.
-			.replace(/\bapt(-get)? install(?![^;&|\n]{0,500} -\w*y)/g, '$& -y')
+			.replace(/\bapt(-get)? install(?![^;&|\n]{0,500} -\w*y)/g, hasRunApt ? '$& -y' : '$&')
 	};
 }
 

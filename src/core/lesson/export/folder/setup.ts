@@ -8,7 +8,7 @@ import type { World } from '../../../world/world.ts';
 import { shortPath } from '../../files/file-names.ts';
 import { Credentials, type Source } from './credentials.ts';
 import { FolderPaths } from './folder-paths.ts';
-import { historyOf } from './history.ts';
+import { historyOf, keyOf } from './history.ts';
 import { isUnusedCompose, isUsed, planOf, type Action } from './plan.ts';
 import { isConfidential, ownerOnly } from './private-files.ts';
 import { settingsOf, withPlaceholders } from './settings.ts';
@@ -28,7 +28,28 @@ export interface FolderFile {
 export const laptopOf = ({ machines }: ClusterShape): string | undefined =>
 	machines.find(({ outside }) => outside)?.name;
 
-interface Setup extends Pick<ReadmeFacts, 'leftOut' | 'unused' | 'privateFiles' | 'unchecked'> {
+/** What the learner has chosen to leave in. */
+export interface Choices {
+	/** Values that get no placeholder. */
+	shown?: readonly string[];
+	/** Unchecked files and commands, by their `id`. */
+	included?: readonly string[];
+	/** True to keep the comments that we can't check. */
+	keepsComments?: boolean;
+}
+
+/** A file or a command that we can't check for passwords. It's left out, unless the learner includes it. */
+export interface Unchecked {
+	/** Stays the same, whichever values are shown. */
+	id: string;
+	/** The file's path in the folder, or the command. */
+	place: string;
+}
+
+interface Setup extends Pick<ReadmeFacts, 'leftOut' | 'unused' | 'privateFiles' | 'missing'> {
+	unchecked: Unchecked[];
+	/** True if the learner has written comments that we can't check. */
+	hasComments: boolean;
 	files: FolderFile[];
 	lines: string[];
 	credentials: Credentials;
@@ -37,13 +58,12 @@ interface Setup extends Pick<ReadmeFacts, 'leftOut' | 'unused' | 'privateFiles' 
 /**
  * Returns the learner's files and the lines of setup.sh. Simulated addresses, tokens and passwords are replaced with
  * placeholders.
- * @param shown the values that the learner has chosen to leave in
  */
 export function setupOf(
 	recording: Recording,
 	world: World,
 	words: ProjectFolderTexts,
-	shown: readonly string[]
+	{ shown = [], included = [], keepsComments = false }: Choices
 ): Setup {
 	const { cluster } = recording;
 	const managerTokens = new Set([world.view.bestStore()?.swarm?.managerToken]);
@@ -54,7 +74,8 @@ export function setupOf(
 	const credentials = new Credentials(history, {
 		names: namesIn(world.view),
 		supplied: cluster.files?.map(({ text }) => text) ?? [],
-		shown
+		shown,
+		keepsComments
 	});
 	const settings = settingsOf(cluster, words.settings);
 	const withoutTokens = (text: string): string =>
@@ -101,8 +122,8 @@ export function setupOf(
 		shortened,
 		services.flatMap(({ settings }) => (settings ? [...settings.value.secrets, ...settings.value.configs] : []))
 	);
-	const unused = { files: [] as string[], secrets };
-	const paths = new FolderPaths();
+	const hide = (text: string): string => credentials.redactRepeats(withoutTokens(text));
+	const paths = new FolderPaths(hide);
 	const privateFiles = new Set<string>();
 	const copied = actions.flatMap((one) => (one.type === 'copy' ? [one.file] : []));
 	const sourcesOf = (action: Action): Source[] =>
@@ -111,7 +132,18 @@ export function setupOf(
 			: [...action.definitions, action.typed].map((one) => ({ text: withoutTokens(typedText(one, cluster)) }));
 	credentials.collect(actions.flatMap(sourcesOf).filter(({ text }) => !hasPrivateKey(text)));
 	const isChecked = (action: Action): boolean => sourcesOf(action).every((one) => credentials.isChecked(one));
-	const unchecked = new Set<string>();
+	const unused = { files: [] as string[], secrets: secrets.map(hide) };
+	const unchecked = new Map<string, Unchecked>();
+	const missing = { files: [] as string[], commands: 0 };
+	let hasComments = false;
+	/** Notes what we can't check of an action, and returns true if the action goes into the folder. */
+	const goesIn = (action: Action, id: string, place: () => string): boolean => {
+		hasComments ||= sourcesOf(action).some((one) => credentials.hasComments(one));
+		if (isChecked(action)) return true;
+		unchecked.set(id, { id, place: place() });
+		return included.includes(id);
+	};
+	const commandOf = (action: Action): string => generalize(sourcesOf(action).at(-1)!, '');
 	const findFile = (machine: string, path: string): string | undefined => {
 		const named = copied.filter((file) => baseName(file.path) === baseName(path));
 		const inFolder = named.filter((file) => file.path.endsWith(path.replace(/^[.~]?\/?/, '/')));
@@ -124,28 +156,34 @@ export function setupOf(
 			const { machine, path: target } = action.file;
 			const isAsGiven = cluster.files?.some(({ text }) => text === action.file.text);
 			if (isAsGiven && isUnusedCompose(action.file, actions)) {
-				if (!action.wasDeleted) unused.files.push(`${machine}:${shortPath(target)}`);
+				if (!action.wasDeleted) unused.files.push(`${machine}:${hide(shortPath(target))}`);
 				continue;
 			}
 			if (action.wasDeleted) {
 				if (!isUsed(action.file, actions)) continue;
-				cleanUp.push(`run ${machine} ${shellQuote(`rm -f -- ${shellQuote(shortPath(target))}`)}`);
+				cleanUp.push(`run ${machine} ${shellQuote(`rm -f -- ${shellQuote(generalize(shortPath(target), ''))}`)}`);
 			}
 			const path = paths.of(action.file);
 			const text = generalize({ path: target, text: action.file.text! }, machine);
 			const mode = isConfidential(text) ? ownerOnly(action.file.mode) : action.file.mode;
 			if (isConfidential(text)) privateFiles.add(`${machine}:${generalize(shortPath(target), '')}`);
 			if (hasPrivateKey(text)) leftOut.add(path);
-			// The script has to read each file, whatever mode it gets on its machine.
-			else files.set(path, { path, text, mode: (mode | 0o600) & 0o755 });
-			if (files.has(path) && !isChecked(action)) unchecked.add(path);
+			else if (goesIn(action, keyOf(action.file), () => path))
+				// The script has to read each file, whatever mode it gets on its machine.
+				files.set(path, { path, text, mode: (mode | 0o600) & 0o755 });
+			else if (!missing.files.includes(path)) missing.files.push(path);
 			waiting.set(
 				`copy ${machine} ${shellQuote(path)} ${shellQuote(generalize(shortPath(target), ''))}${mode === 0o644 ? '' : ` ${mode.toString(8)}`}`,
 				{ target, text }
 			);
 		} else if (hasPrivateKey(action.typed.text))
-			leftOut.add(commentText(generalize({ text: action.typed.text.split(/\n|-----|\{/)[0]! }, '')));
-		else {
+			leftOut.add(
+				isChecked(action) ? commentText(commandOf(action).split(/\n|-----|\{/)[0]!) : `${action.typed.machine}: …`
+			);
+		else if (!goesIn(action, `command ${i}`, () => `setup.sh: ${commentText(commandOf(action))}`)) {
+			lines.push(`left_out ${action.typed.machine}`);
+			missing.commands++;
+		} else {
 			// If scp sends a file that is still waiting for its password, copy the file now anyway, or scp would fail.
 			const sent = action.changes.flatMap((one) => (one.name === 'scp' ? one.files : []));
 			for (const [line, { target }] of waiting)
@@ -159,20 +197,19 @@ export function setupOf(
 				findFile: (path) => findFile(action.typed.machine, path)
 			});
 			lines.push(...added);
-			if (!isChecked(action)) unchecked.add(`setup.sh: ${commentText(generalize(sourcesOf(action).at(-1)!, ''))}`);
 			for (const line of added) {
 				const [, machine, path] = /^(?:create|make)_private (\S+) (.*)/s.exec(line) ?? [];
 				if (path) privateFiles.add(`${machine!}:${path}`);
 			}
 		}
 		const toCome = actions.slice(i + 1).filter((one) => one.type === 'command');
-		const missing = credentials.all
+		const awaited = credentials.all
 			.filter(({ source }) => toCome.some(({ typed }) => typed === source))
 			.map(({ name }) => `__${name}_`);
 		if (toCome.some(({ changes }) => changes.some(({ name }) => name === 'docker swarm init')))
-			missing.push('_TOKEN__');
+			awaited.push('_TOKEN__');
 		for (const [line, { text }] of waiting) {
-			if (missing.some((placeholder) => text.includes(placeholder))) continue;
+			if (awaited.some((placeholder) => text.includes(placeholder))) continue;
 			lines.push(line);
 			waiting.delete(line);
 		}
@@ -182,7 +219,9 @@ export function setupOf(
 		lines: [...lines, ...cleanUp],
 		leftOut: [...leftOut],
 		unused,
-		unchecked: [...unchecked],
+		unchecked: [...unchecked.values()],
+		missing,
+		hasComments,
 		privateFiles: [...privateFiles],
 		credentials
 	};

@@ -36,8 +36,12 @@ export interface ReadmeFacts {
 	leftOut: string[];
 	/** Files and commands that still contain simulated addresses, which the learner has to edit by hand. */
 	toEdit: string[];
-	/** Files and commands that couldn't be parsed, and so may still have passwords. */
+	/** Files and commands that the learner has included, although we can't check them for passwords. */
 	unchecked: string[];
+	/** The files that were left out because we can't check them, and the number of such commands. */
+	missing: { files: string[]; commands: number };
+	/** True if the learner's comments were dropped. */
+	lacksComments: boolean;
 	/** The titles of the project's steps that the learner hasn't passed. */
 	openSteps: readonly string[];
 	/** Compose files, secrets and configs that weren't exported because nothing uses them. */

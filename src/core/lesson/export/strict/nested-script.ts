@@ -79,6 +79,20 @@ export function shellCall(command: Command): ShellCall | undefined {
 	return word && SHELLS.test(word.value) ? { word, isLoginShell: false, args } : undefined;
 }
 
+/**
+ * Returns true if the command gives a container its own program, which outlives the command. A step of the setup only
+ * runs in a container with `docker exec` or `docker run --rm`, and without `--detach`.
+ */
+export function startsOwnProgram(command: Command): boolean {
+	const words = wordsFrom(command, /^docker$/).map(({ value }) => value);
+	const shell = words.findIndex((word) => SHELLS.test(word));
+	if (shell < 0) return false;
+	const own = words.slice(1, shell);
+	const verb = own.find((word) => /^(?:exec|run|create|update)$/.test(word));
+	const isDetached = own.some((word) => /^(?:--detach(?:=true)?|-[it]*d[a-zA-Z]*)$/.test(word));
+	return isDetached || !(verb === 'exec' || (verb === 'run' && own.includes('--rm')));
+}
+
 /** Returns true if the shell reads its script from its standard input. */
 export const readsInput = ({ args }: ShellCall): boolean =>
 	args.every(({ value }) => /^-[^c]*$/.test(value)) || args.some(({ value }) => value === '-s');

@@ -12,7 +12,7 @@ import {
 } from 'unbash';
 import { canFail, EARLY_READER, isMessage, isNegated, isQuestion, nameOf } from './command-kinds.ts';
 import { failuresOf, hasCode, sameFailure, type Failure } from './failures.ts';
-import { EXPANDED, nestedScript, type Insertion, type NestedScript } from './nested-script.ts';
+import { EXPANDED, nestedScript, startsOwnProgram, type Insertion, type NestedScript } from './nested-script.ts';
 import { stopScriptFile, type FileFinder } from './script-files.ts';
 
 export interface StrictOptions {
@@ -253,7 +253,7 @@ class StrictScript {
 
 	private command(node: Command, place: Place): void {
 		forEachChild(node, (child) => this.substitutions(child, place, !node.name));
-		if (!place.quit) return;
+		if (!place.quit || startsOwnProgram(node)) return;
 		const { failures, findFile, isIdempotent } = this.options;
 		const option = isIdempotent ? { mkdir: 'p', rm: 'f' }[nameOf(node)] : undefined;
 		if (typeof option === 'string' && !node.args.some(({ text }) => /^-\w+$/.test(text) && text.includes(option)))
