@@ -7,6 +7,8 @@ const AGREEMENT = 0.7;
 
 /** A run that was opened this long ago belongs to an earlier lesson. */
 const RUN_MS = 30 * 60_000;
+/** A run that was opened this long ago isn't even continued by a reload, or by going back. */
+const STALE_MS = 6 * 3_600_000;
 
 /** One time that a room is asked a question, with both rounds of voting. */
 export interface PollRun {
@@ -32,11 +34,21 @@ export function withPremise(step: Step, question: BlockOf<'predict' | 'quiz'>): 
 export const isPollRun = (value: unknown): value is PollRun =>
 	typeof (value as Partial<PollRun> | null)?.id === 'number';
 
-/** Returns a question's run after a click. Voting starts afresh once the room has seen the answer. */
-export function nextRun(last: PollRun | undefined, isVoting: boolean, now: number): PollRun | undefined {
-	if (!isVoting) return last && { ...last, isRevealed: true };
-	if (!last || now - last.id >= RUN_MS) return { id: now, isRevealed: false };
-	return last.isRevealed ? { id: now, before: last.id, isRevealed: false } : last;
+/**
+ * Returns a question's run after a click. Voting only starts afresh if the teacher comes to the question anew, after the
+ * room has seen its answer.
+ * @param shown `asked` if the teacher has just come to the question, and `voting` for any other time that it's open
+ */
+export function nextRun(
+	last: PollRun | undefined,
+	shown: 'asked' | 'voting' | 'case' | 'answer',
+	now: number
+): PollRun | undefined {
+	if (shown === 'case') return last;
+	if (shown === 'answer') return last && { ...last, isRevealed: true };
+	if (!last || now - last.id >= (shown === 'asked' ? RUN_MS : STALE_MS)) return { id: now, isRevealed: false };
+	if (!last.isRevealed) return last;
+	return shown === 'asked' ? { id: now, before: last.id, isRevealed: false } : { ...last, isRevealed: false };
 }
 
 /** Returns true if a learner has voted in either round of a poll. */
@@ -52,7 +64,8 @@ export const isVotes = (value: unknown): value is Record<string, number> =>
 
 /**
  * Counts a round's votes for each choice of its question. In the first round, a learner who's there but doesn't vote is
- * counted with their first answer in the lesson, if they have one.
+ * counted with their first answer in the lesson, if they have one. That doesn't hold if they've pointed at their own
+ * cluster there, which can have another right answer.
  */
 export function countVotes(
 	poll: Poll,
@@ -62,8 +75,10 @@ export function countVotes(
 ): number[] {
 	const learners = votersIn(poll, all);
 	const votes = learners.map(({ votes }) => votes?.[voteKey(poll)]);
+	const step = lesson.steps.find(({ id }) => id === poll.step);
+	const isPointed = step && predictionsOf(step).some(({ id, point }) => id === poll.question && point);
 	const silent = learners.flatMap(({ lessons }, i) =>
-		poll.round === 1 && votes[i] === undefined ? { name: '', lessons } : []
+		poll.round === 1 && !isPointed && votes[i] === undefined ? { name: '', lessons } : []
 	);
 	const answers = talliesOf(lesson, silent).find(({ key }) => key === `${poll.step}/${poll.question}`);
 	return Array.from(

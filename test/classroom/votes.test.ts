@@ -31,11 +31,26 @@ it('a room only agrees if seven in ten votes are for one choice', () => {
 	expect(rooms.map(isAgreed)).toEqual([true, false, false]);
 });
 
+it("going back keeps a poll's votes, and so does leaving it before its answer", () => {
+	const first = nextRun(undefined, 'asked', 1000);
+	expect(nextRun(nextRun(first, 'answer', 2000), 'voting', 3000)).toEqual(first);
+	expect(nextRun(nextRun(first, 'case', 2000), 'asked', 3000)).toEqual(first);
+});
+
+it("doesn't count what a learner has pointed at in their own cluster", () => {
+	const lesson = {
+		id: 'one',
+		steps: [{ id: 'a', blocks: [{ type: 'predict', id: 'quiz', point: {}, choices: [{}, {}] }] }]
+	};
+	const poll = { lesson: 'one', step: 'a', question: 'quiz', round: 1 } as const;
+	expect(countVotes(poll, lesson as Lesson, 2, [{ lessons: answered }])).toEqual([0, 0]);
+});
+
 it('a repeated poll starts without votes, and only counts learners who are there or have voted in it', () => {
-	const first = nextRun(undefined, true, 1000)!;
-	expect(nextRun(first, true, 60_000), 'after a reload').toBe(first);
-	expect(nextRun(first, true, 86_400_000)!.id, 'on another day').toBe(86_400_000);
-	const again = nextRun(nextRun(first, false, 2000), true, 3000)!;
+	const first = nextRun(undefined, 'asked', 1000)!;
+	expect(nextRun(first, 'voting', 3_600_000), 'after a reload').toBe(first);
+	expect(nextRun(first, 'voting', 86_400_000)!.id, 'on another day').toBe(86_400_000);
+	const again = nextRun(nextRun(first, 'answer', 2000), 'asked', 3000)!;
 	const poll = { lesson: 'one', step: 'a', question: 'quiz', round: 1, run: again.id } as const;
 	const learners = [
 		{ lessons: {}, votes: { 'one/a/quiz/1': 0, 'one/a/quiz/1/1000': 0 } },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonsOfPlan, type ReadyPlan } from '../../src/app/catalog/ready-plan.ts';
 import { partsOf } from '../../src/app/class/projector/parts.ts';
-import { caseIn, hasCase } from '../../src/app/class/projector/poll-film.ts';
+import { caseIn, hasCase, rightChoices } from '../../src/app/class/projector/poll-film.ts';
 import { slidesOf, workingMinutes, type Slide, type SlideOf } from '../../src/app/class/projector/slides.ts';
 import { lessonFilm } from '../../src/app/course/watch/lesson-film.ts';
 import { withPremise } from '../../src/classroom/votes.ts';
@@ -86,6 +86,19 @@ test.each(COMPLETE_LANGUAGES)(
 	}
 );
 
+test('a poll that the simulation decides takes its right answer from its case', async () => {
+	await loadLanguages();
+	const polls = plansOf('en').flatMap((plan) => pollsIn(clickedThrough(plan, 'en')));
+	const open = polls.filter(({ question }) => !question.choices.some(({ right }) => right));
+	const answers = [...new Map(open.map((poll) => [`${poll.lesson.id}/${poll.id}`, poll]))].map(([name, poll]) => {
+		const at = poll.lesson.steps.indexOf(poll.step);
+		const footage = footageOf(poll.lesson, at);
+		const film = lessonFilm(poll.lesson, { ...footage, steps: footage.steps.filter(({ index }) => index === at) });
+		return [name, rightChoices(poll, caseIn(film, poll)).map((index) => poll.question.choices[index]!.html)];
+	});
+	expect(answers).toEqual([['swarm-mesh/answers.who.predict', ['<code>web.1</code>']]]);
+});
+
 test("each poll's case can be cut from its step's film", { tags: 'full' }, async () => {
 	await loadLanguages();
 	const footages = new Map<string, Footage>();
@@ -99,8 +112,14 @@ test("each poll's case can be cut from its step's film", { tags: 'full' }, async
 		if (!footages.has(key)) footages.set(key, footageOf(lesson, at));
 		const footage = footages.get(key)!;
 		const film = lessonFilm(lesson, { ...footage, steps: footage.steps.filter(({ index }) => index === at) });
-		const shown = caseIn(film, poll)?.shots.some(({ command }) => command);
-		expect.soft(shown, `${lesson.id}/${poll.id}`).toBe(true);
+		const own = caseIn(film, poll);
+		expect
+			.soft(
+				own?.shots.some(({ command }) => command),
+				`${lesson.id}/${poll.id}`
+			)
+			.toBe(true);
+		expect.soft(rightChoices(poll, own), `${lesson.id}/${poll.id}`).not.toEqual([]);
 	}
 	console.log(`${polls.length} polls`);
 	expect(polls.length).toBeGreaterThan(0);

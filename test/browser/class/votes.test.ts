@@ -10,7 +10,7 @@ import { clickUntil, openRoom, press, says } from './room.ts';
 const site = useSite().withoutMotion();
 const NAMES = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eve'].slice(0, byTier(2, 5));
 
-it('the room votes twice if it is split, and a restart of the server loses no vote', async () => {
+it('the room votes twice if it is split, and no vote is lost by a restart, a reload or going back', async () => {
 	const room = await openRoom(site);
 	const teacher = await (await room.computer()).newPage();
 	await teacher.goto(room.server.teacher);
@@ -46,6 +46,8 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 	await says(wall, 'main', projector.answered(all, all));
 	expect(await wall.locator('.votes, li.right').count()).toBe(0);
 	await site.picture(wall, 'votes/first');
+	await wall.reload();
+	await says(wall, 'main', projector.answered(all, all));
 
 	await click('[data-phase=second]');
 	for (const page of learners) await vote(page, t.live.vote.second, 1);
@@ -58,8 +60,13 @@ it('the room votes twice if it is split, and a restart of the server loses no vo
 	await site.picture(wall, 'votes/result');
 	expect((await counts()).slice(0, 4)).toEqual([Math.ceil(all / 2), 0, Math.floor(all / 2), all]);
 
-	// Asked again, the room starts without votes. As long as nobody votes, the result stays.
 	await wall.keyboard.press('PageUp');
+	await says(wall, '[data-phase=first]', projector.answered(all, all));
+	await wall.evaluate(() => (location.hash += '&click=1'));
+	await wall.locator('[data-phase=result]').waitFor();
+
+	// Asked anew, the room starts without votes. As long as nobody votes, the result stays.
+	for (const name of [projector.start, projector.poll(1)]) await wall.getByLabel(projector.slide).selectOption(name);
 	await says(wall, 'main', projector.answered(0, all));
 	await says(learners[0]!, '#vote', t.live.vote.first);
 	expect(await learners[0]!.locator('#vote [aria-pressed=true]').count()).toBe(0);

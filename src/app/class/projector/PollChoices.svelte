@@ -10,11 +10,13 @@
 	interface Props {
 		slide: SlideOf<'poll'>;
 		isRevealed: boolean;
+		/** The indexes of the choices that are marked as right. */
+		right: readonly number[];
 		/** The number of votes for each choice, in the first and the second round. */
 		rounds: readonly (readonly number[])[];
 	}
 
-	let { slide, isRevealed, rounds }: Props = $props();
+	let { slide, isRevealed, right, rounds }: Props = $props();
 	const projection = useProjection();
 	let { t } = $derived(projection);
 	let { lesson, step, question } = $derived(slide);
@@ -23,12 +25,12 @@
 
 <ol class={{ compact: !isRevealed }}>
 	{#each shownOrder(question, lesson, answerKey(step, question)) as index, i (index)}
-		{const { html, right } = $derived(question.choices[index]!)}
-		<li class={{ right: right && isRevealed }}>
+		{const { html } = $derived(question.choices[index]!)}
+		<li class={{ right: right.includes(index) }}>
 			<b>{String.fromCharCode(65 + i)}</b>
 			<p>
 				<span lang={lesson.language}>{@html html}</span>
-				{#if right && isRevealed}<strong><Icon name="check" size={24} />{t.right}</strong>{/if}
+				{#if right.includes(index)}<strong><Icon name="check" size={24} />{t.right}</strong>{/if}
 			</p>
 			{#if shown.length > 0}
 				<div class="votes">

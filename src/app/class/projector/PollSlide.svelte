@@ -18,7 +18,7 @@
 	import { POLL } from './address.ts';
 	import Card from './Card.svelte';
 	import { afterClick, CASE_WAIT_MS, type PollState } from './poll-clicks.ts';
-	import { terminalRows } from './poll-film.ts';
+	import { rightChoices, terminalRows } from './poll-film.ts';
 	import { showPoll } from './poll-runs.ts';
 	import PollChoices from './PollChoices.svelte';
 	import { useProjection } from './projection.svelte.ts';
@@ -67,15 +67,14 @@
 
 	let run = $state.raw<PollRun>();
 	$effect.pre(() => {
-		run = showPoll(
-			`${lesson.id}/${step.id}/${question.id}`,
-			isVoting,
-			untrack(() => run)
-		);
+		const shown = isRevealed ? 'answer' : !isVoting ? 'case' : show.isRevisited ? 'voting' : 'asked';
+		run = showPoll(`${lesson.id}/${step.id}/${question.id}`, shown);
+		// The slide is also mounted again after an interruption, or in another language.
+		show.isRevisited = true;
 	});
 
 	const asked = { lesson: lesson.id, step: step.id, question: question.id };
-	// A click too far back opens a new run. Unless somebody votes in it, the result stays as it was.
+	// Unless somebody votes when the question is asked anew, the result stays as it was.
 	let shownRun = $derived(
 		isVoting || learners?.some((one) => hasVoted({ ...asked, round: 1, run: run?.id }, one))
 			? run?.id
@@ -153,7 +152,12 @@
 		{/if}
 		<Card topic={isRevealed ? step.title : ''}>
 			<h1 {...textAttributes(language)}><PollQuestion {step} {question} /></h1>
-			<PollChoices {slide} {isRevealed} rounds={isRevealed ? rounds : []} />
+			<PollChoices
+				{slide}
+				{isRevealed}
+				right={isRevealed ? rightChoices(poll, film) : []}
+				rounds={isRevealed ? rounds : []}
+			/>
 			<p class={['below', { again: phase === POLL.second }]} role="status">
 				{#if isRevealed}<span {...textAttributes(language)}>{@html printedAnswer(question.choices).because}</span>
 				{:else if isVoting}

@@ -39,6 +39,7 @@
 	let language = $derived(offeredLanguage(feed.plan?.language ?? ownLanguage));
 
 	projection.follow(readAddress(location.hash));
+	show.isRevisited = true;
 	$effect(() => listenToTeacher((address) => projection.follow(address)));
 	$effect(keepPlace);
 	$effect(() => void (document.title = `${t.title} · Swarmlab`));

@@ -4,7 +4,7 @@ import { POLL } from './address.ts';
 export const CASE_WAIT_MS = 30_000;
 /** The time in which a new poll reaches every learner's page, in real ms. */
 const ARRIVAL_MS = 3500;
-/** The least time for which a question's picture, its case and its outcome stay, in real ms. A double click skips none. */
+/** The least time for which a question's picture, its second vote, its case and its outcome stay, in real ms. A double click skips none. */
 const LOOK_MS = 1500;
 
 export interface PollState {
@@ -34,6 +34,7 @@ export function afterClick({
 		if (shownMs < (isAwaited ? ARRIVAL_MS : film === 'none' ? 0 : LOOK_MS)) return 'wait';
 		if (!isAgreed) return POLL.second;
 	}
+	if (phase === POLL.second && shownMs < LOOK_MS) return 'wait';
 	if (film === 'none') return POLL.result;
 	if (phase !== POLL.run) return POLL.run;
 	if (shownMs < LOOK_MS) return 'wait';

@@ -1,6 +1,7 @@
 import { withPremise } from '../../../classroom/votes.ts';
 import { predictionsOf } from '../../../core/lesson/lesson-types.ts';
 import { TERMINAL_ROWS, type Film } from '../../cluster/film/film.ts';
+import { codedText } from '../../course/watch/questions.ts';
 import type { SlideOf } from './slides.ts';
 
 /**
@@ -19,6 +20,15 @@ export function caseIn(film: Film, { step, question }: SlideOf<'poll'>): Film | 
 	const rest = asking ? film.shots.slice(film.shots.indexOf(asking)) : [];
 	const end = rest.findIndex(({ answers }) => answers);
 	return end > 0 ? { ...film, shots: rest.slice(0, end + 1) } : undefined;
+}
+
+/**
+ * Returns the indexes of a poll's right choices. If learners point at a machine or a replica, the simulation decides, so
+ * only the case knows.
+ */
+export function rightChoices({ question }: SlideOf<'poll'>, film: Film | null | undefined): number[] {
+	const answers = question.type === 'predict' && question.point ? (film?.shots.at(-1)?.answers ?? []) : undefined;
+	return question.choices.flatMap(({ html, right }, i) => ((answers?.includes(codedText(html)) ?? right) ? i : []));
 }
 
 /** Returns the rows that a case's terminal needs, so that the diagram gets the rest of the slide. */

@@ -1,15 +1,15 @@
 import { isPollRun, nextRun, type PollRun } from '../../../classroom/votes.ts';
-import { loadValue, saveValue } from '../../storage/storage.ts';
+import { PageStorage, parseStored } from '../../storage/storage.ts';
 import { liveClass } from '../live/lazy.ts';
 
-/**
- * Notes that the projector shows a question, and returns its run. Runs are saved, so that a reload loses no vote.
- * @param last the run that the slide has, for browsers that can't save anything
- */
-export function showPoll(question: string, isVoting: boolean, last: PollRun | undefined): PollRun | undefined {
+/** The page's own storage only has a memory in the projector's window, so that it can't change a learner's work. */
+const runs = new PageStorage(() => localStorage);
+
+/** Notes what the projector shows of a question, and returns its run. Runs are saved, so that a reload loses no vote. */
+export function showPoll(question: string, shown: Parameters<typeof nextRun>[1]): PollRun | undefined {
 	if (!liveClass) return undefined;
 	const key = `poll.${liveClass}.${question}`;
-	const run = nextRun(last ?? loadValue(key, isPollRun), isVoting, Date.now());
-	if (run) saveValue(key, run);
+	const run = nextRun(parseStored(runs.read(key), isPollRun), shown, Date.now());
+	if (run) runs.write(key, JSON.stringify(run));
 	return run;
 }

@@ -3,6 +3,7 @@ import { questionsIn, type BlockOf, type Lesson, type Step } from '../../../core
 import type { PlanFigure } from '../../catalog/ready-plan.ts';
 import { figureSlideId, POLL, pollSlideId } from './address.ts';
 import type { Activity, Part } from './parts.ts';
+import { hasCase } from './poll-film.ts';
 
 /** A slide that `isOnRequest` is only in the bar's list, so the clicker passes it. */
 export type Slide = { id: string; isOnRequest?: boolean } & (
@@ -66,13 +67,16 @@ function filmOf(lesson: Lesson): Slide[] {
 }
 
 const pollsOf = (lesson: Lesson, step: Step): SlideOf<'poll'>[] =>
-	questionsIn(step).map((question) => ({
-		kind: 'poll',
-		id: pollSlideId(step.id, question.id),
-		lesson,
-		step,
-		question
-	}));
+	questionsIn(step)
+		.map((question): SlideOf<'poll'> => ({
+			kind: 'poll',
+			id: pollSlideId(step.id, question.id),
+			lesson,
+			step,
+			question
+		}))
+		// Without a case, a question that the simulation decides has no right answer.
+		.filter((poll) => poll.question.type === 'quiz' || !poll.question.point || hasCase(poll));
 
 /** Splits the plan's question from the answer in brackets, which begins after the end of a sentence. */
 function discussion({ discuss = '', isAssigned }: Activity): Slide[] {

@@ -16,6 +16,8 @@ interface Source {
 export class Slideshow {
 	/** `index` is the part's position when it was chosen, for when the plan loses the part. */
 	private place = $state.raw({ part: '', index: 0, slide: '', click: 0 });
+	/** True if the teacher has come to the slide by going back, by a reload or from its own click, and so doesn't ask its question anew. */
+	isRevisited = false;
 	private takesClick: ((by: -1 | 1) => boolean) | undefined;
 
 	constructor(private readonly source: Source) {}
@@ -51,6 +53,7 @@ export class Slideshow {
 
 	set click(click: number) {
 		this.goTo(this.part.id, this.slide.id, click);
+		this.isRevisited = true;
 	}
 
 	/** Goes to a slide, by default the part's title. */
@@ -60,6 +63,7 @@ export class Slideshow {
 			this.parts.findIndex(({ id }) => id === part)
 		);
 		this.place = { part, index, slide, click };
+		this.isRevisited = false;
 	}
 
 	/** Lets a slide take clicks for itself, by returning true. Returns a function that ends this. */
@@ -87,6 +91,7 @@ export class Slideshow {
 		const nextPart = parts[parts.findIndex(({ id }) => id === part.id) + by];
 		if (next) this.goTo(part.id, next.id);
 		else if (nextPart) this.goTo(nextPart.id, by < 0 ? LAST : FIRST);
+		this.isRevisited = by < 0;
 	}
 
 	private get chosen(): Slide | undefined {

@@ -80,7 +80,7 @@ export function isCardOf(block: Block, action: Action): boolean {
 const ENTITIES: Record<string, string> = { quot: '"', lt: '<', gt: '>', amp: '&' };
 
 /** Turns our Markdown renderer's HTML into plain text, with backticks around code. */
-const codedText = (html: string): string =>
+export const codedText = (html: string): string =>
 	html
 		.replace(/<\/?code\b[^<>]*>/g, '`')
 		.replace(/<[^<>]*>/g, '')

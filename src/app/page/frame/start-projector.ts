@@ -1,4 +1,4 @@
-/** Entry point of the projector's window. It has no top bar and no learner, and it stores nothing. */
+/** Entry point of the projector's window. It has no top bar and no learner, and only stores which polls it has opened. */
 import { mount } from 'svelte';
 import { exposePageApi } from '../../api/page-api.ts';
 import { COURSE_TITLES } from '../../catalog/site-index.ts';
