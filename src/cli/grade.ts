@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { attendanceOf } from '../classroom/table/attendance.ts';
+import { withRoster } from '../classroom/table/attendance.ts';
 import { taughtLessons } from '../classroom/table/class-work.ts';
 import { classCsv } from '../classroom/table/csv.ts';
 import { dateOf } from '../classroom/table/date-of.ts';
@@ -113,7 +113,8 @@ async function gradeWith(options: Options): Promise<number> {
 	if (isForOne) checkOneLearner(files);
 	// Without metadata, only a common label keeps the files from two browsers in one row.
 	const decisions = isForOne ? new Map(files.map((file) => [reportKey(file), { label: 'upload' }])) : added.decisions;
-	const { rows } = rowsOf({ reports: files, refused: isForOne ? [] : refused }, assignment, decisions);
+	const table = rowsOf({ reports: files, refused: isForOne ? [] : refused }, assignment, decisions);
+	const { rows, missing: absent } = withRoster(added.listed, table.rows);
 	const progress = rows.map(progressOf);
 	const started = course.ids.filter((id) => progress.some((own) => own[id]));
 	const lessons = (assignment?.lessons ?? started).map((id) => course.lesson(id));
@@ -126,10 +127,6 @@ async function gradeWith(options: Options): Promise<number> {
 	);
 	const taught = options.has('csv') ? taughtLessons(assignment, course.ids, rows).map((id) => course.lesson(id)) : [];
 	const marked = markAll(assignment, lessons, rows, replayed, { taught, known });
-	const absent = attendanceOf(
-		added.names,
-		rows.map(({ name }) => name)
-	).missing;
 
 	if (assignment) process.stdout.write(heading(assignment, set !== undefined));
 	process.stdout.write(marksText({ marked, absent, lessons, refused, hasPoints: assignment !== undefined }));

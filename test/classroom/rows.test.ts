@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { classCsv } from '../../src/classroom/table/csv.ts';
 import { correct, merge, setRemoved, split, type Change, type Decision } from '../../src/classroom/table/decisions.ts';
 import { importFiles } from '../../src/app/class/teacher/import-files.ts';
+import type { Listed } from '../../src/classroom/table/entries.ts';
 import { markAll } from '../../src/classroom/table/marking.ts';
 import { reportKey } from '../../src/classroom/uploads/report-keys.ts';
 import type { Report } from '../../src/classroom/uploads/report.ts';
@@ -42,7 +43,7 @@ function tableOf(reports: Report[]) {
 		decisions,
 		decide: (change: Change) => change(decisions).forEach(([key, one]) => decisions.set(key, one)),
 		statuses: () => markAll(WEEK, LESSONS, now().rows, replayed).map((one) => statusOf(one, true)),
-		csv: (absent: string[] = []) => [
+		csv: (absent: Listed[] = []) => [
 			...csvParse(classCsv(markAll(WEEK, LESSONS, now().rows, replayed), LESSONS, '', t, true, [], absent).slice(1))
 		]
 	};
@@ -50,7 +51,7 @@ function tableOf(reports: Report[]) {
 
 it("the CSV ends with each row's status and lateness, and has a row for everybody on the roster", () => {
 	const files = [file('Ana', 'a'), file('Ben', 'b', { savedAt: WEEK.due + 1 }), file('Cleo', 'c', { state: 'edited' })];
-	const rows = tableOf(files).csv(['=Dan']);
+	const rows = tableOf(files).csv([{ name: '=Dan' }]);
 	expect(Object.keys(rows[0]!).slice(-2)).toEqual(['Status', 'Late']);
 	expect(rows.map(({ Learner, Points, Status, Late }) => [Learner, Points, Status, Late].join())).toEqual([
 		'Ana,10,Graded,no',

@@ -49,7 +49,7 @@ it.each([
 	expect(marks).toMatchObject(expected);
 	const renamed = relabel(readPlan(plan)!, { name: 'Other name', title: 'Other title' });
 	for (const next of [renamed, withoutHomework(renamed)]) open(path).setPlan(writePlan(next));
-	expect(open(path).file.head).toMatchObject({ id, secret, version: 6 });
+	expect(open(path).file.head).toMatchObject({ id, secret, version: 7 });
 	expect(await grade(path)).toMatchObject({ marks, stdout: expect.stringMatching(/^Other name: Other title/) });
 });
 

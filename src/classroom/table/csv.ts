@@ -1,17 +1,20 @@
 import { LESSON_POINTS } from '../../core/grading/marks.ts';
 import type { ClassTexts } from '../../languages/en/class.ts';
+import { isLiveProgress } from './class-work.ts';
 import { dateOf } from './date-of.ts';
+import type { Listed } from './entries.ts';
 import { changeTexts, reasonTexts } from './finding-text.ts';
 import { sourceOf, type ClassLesson, type Marked } from './standing.ts';
 import { isLate, statusOf } from './status.ts';
 
-type Cell = string | number;
+/** A string is always written as text. A time is in Unix milliseconds. */
+type Cell = string | number | { time: number };
 
 /**
  * Exports the class table as CSV, with one row per learner.
  * @param hasPoints true to add the points columns for an assignment
  * @param taught the lessons from class, as given to `markAll`
- * @param absent the names on the roster that have no standing
+ * @param absent the learners on the roster who have no standing
  */
 export function classCsv(
 	standings: readonly Marked[],
@@ -20,14 +23,17 @@ export function classCsv(
 	t: ClassTexts,
 	hasPoints = false,
 	taught: readonly ClassLesson[] = [],
-	absent: readonly string[] = []
+	absent: readonly Listed[] = []
 ): string {
 	// Optional columns go last, so that the other columns have fixed positions.
 	const extras = [
-		{ title: t.marks.csv.id, cells: standings.map(({ row }) => escapeId(row.account?.id)) },
-		{ title: t.marks.csv.number, cells: standings.map(({ row }) => escapeId(row.number)) },
-		{ title: t.marks.csv.changes, cells: standings.map((one) => escapeUserText(changeTexts(one, t.marks).join(' '))) }
-	].filter(({ cells }) => cells.some(Boolean));
+		{ title: t.marks.csv.id, cells: standings.map(({ row }) => idCell(row.account?.id)) },
+		{
+			title: t.marks.csv.number,
+			cells: [...standings.map(({ row }) => row), ...absent].map(({ number }) => idCell(number))
+		},
+		{ title: t.marks.csv.changes, cells: standings.map((one) => changeTexts(one, t.marks).join(' ')) }
+	].filter(({ cells }) => cells.some((cell) => cell !== ''));
 	const head: Cell[] = [
 		t.table.learner,
 		t.csv.class,
@@ -58,7 +64,7 @@ export function classCsv(
 	];
 	const rows = standings.map((standing, i): Cell[] => {
 		const { report, at, mark } = standing;
-		const lesson = at && [...taught, ...lessons][at.lesson];
+		const lesson = at && standing.hasStarted ? [...taught, ...lessons][at.lesson] : undefined;
 		const ticks = standing.lessons.map(
 			(steps = []) => steps.filter((state) => state === 'done' || state === 'assisted').length
 		);
@@ -66,9 +72,9 @@ export function classCsv(
 		// A hand-in may still have the name that the class had before.
 		const isHandIn = hasPoints && report.assignment && !mark.findings.some(({ kind }) => kind === 'assignment');
 		return [
-			escapeUserText(standing.row.name),
-			escapeUserText((isHandIn && className) || report.class || className),
-			standing.lastAt === 0 ? '' : dateOf(standing.lastAt),
+			standing.row.name,
+			(isHandIn && className) || report.class || className,
+			timeCell(standing.lastAt),
 			lesson?.title ?? '',
 			lesson?.steps[at!.step]?.title ?? '',
 			mark.lessons.some(({ isCutShort }) => isCutShort) ? '' : standing.done,
@@ -76,13 +82,14 @@ export function classCsv(
 			standing.skipped,
 			standing.tries,
 			report.state === 'intact' ? t.csv.no : report.state === 'edited' ? t.csv.yes : t.csv.unknown,
-			escapeUserText(sourceOf(report, t)),
+			sourceOf(report, t),
 			...ticks.slice(taught.length).map((count, n) => (mark.lessons[n]?.isCutShort ? '' : count)),
 			t.marks.verdicts[mark.verdict],
-			escapeUserText(reasonTexts(standing, lessons, t.marks).join(' ')),
+			reasonTexts(standing, lessons, t.marks).join(' '),
 			...(hasPoints
 				? [
-						report.savedAt === 0 ? '' : dateOf(report.savedAt),
+						// A live class saves everybody who joins, which is no hand-in.
+						isLiveProgress(report) ? '' : timeCell(report.savedAt),
 						mark.points ?? '',
 						mark.outOf,
 						...mark.lessons.map(({ points }) => points ?? '')
@@ -94,12 +101,13 @@ export function classCsv(
 			!hasPoints || status === 'missing' ? '' : isLate(standing) ? t.csv.yes : t.csv.no
 		];
 	});
-	const absentRows = absent.map((name) => {
+	const absentRows = absent.map(({ name, number }) => {
 		const cells = new Map<Cell, Cell>([
-			[t.table.learner, escapeUserText(name)],
-			[t.csv.class, escapeUserText(className)],
+			[t.table.learner, name],
+			[t.csv.class, className],
 			[t.marks.verdict, hasPoints ? t.marks.verdicts.absent : ''],
 			[t.marks.csv.findings, t.marks.onlyOnRoster],
+			[t.marks.csv.number, idCell(number)],
 			[t.marks.points, 0],
 			[t.marks.csv.outOf, lessons.length * LESSON_POINTS],
 			[t.table.status, t.marks.statuses.missing]
@@ -111,27 +119,34 @@ export function classCsv(
 
 /** Formats rows as RFC 4180 CSV. Adds a byte order mark, which Excel needs to recognise UTF-8. */
 export function writeCsv(rows: readonly (readonly Cell[])[]): string {
-	const quoted = (cell: Cell): string => {
-		const text = oneLine(String(cell));
-		return /[",]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+	const written = (cell: Cell): string => {
+		if (typeof cell === 'number') return String(cell);
+		const text = typeof cell === 'string' ? asText(cell) : dateOf(cell.time);
+		return /[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 	};
-	return `\ufeff${rows.map((row) => `${row.map(quoted).join(',')}\r\n`).join('')}`;
+	return `\ufeff${rows.map((row) => `${row.map(written).join(',')}\r\n`).join('')}`;
 }
 
-/** Replaces control characters, line breaks and bidirectional formatting characters with spaces. */
-const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]+/gu, ' ').trim();
+const timeCell = (time: number): Cell => (time === 0 ? '' : { time });
 
-/**
- * Escapes an ID only if a spreadsheet would alter it, because learning platforms don't recognise IDs with a leading
- * apostrophe.
- */
-const escapeId = (id = ''): string => (/^(0|[1-9]\d{0,10})$/.test(id) ? id : escapeUserText(id));
+/** Writes an ID as a number if a spreadsheet leaves it alone, because learning platforms don't expect an apostrophe. */
+const idCell = (id = ''): Cell => (/^(0|[1-9]\d{0,10})$/.test(id) ? Number(id) : id);
 
-/**
- * Prefixes user input with an apostrophe if a spreadsheet would treat it as a formula or number, such as `=1+1` or
- * `007`. Full-width signs can also start formulas. Source: OWASP, "CSV Injection".
- */
-function escapeUserText(text: string): string {
-	const line = oneLine(text);
-	return /^[=+\-@＝＋－＠']/.test(line) || /^[\d\s.,:/%e+-]+$/i.test(line) ? `'${line}` : line;
+/** Matches what a spreadsheet takes for a formula. Full-width signs can start one, too. Source: OWASP, "CSV Injection". */
+const FORMULA = /^[=+\-@＝＋－＠']/;
+const MONTH = '(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(?:uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?';
+/** Matches what a spreadsheet takes for a number, an amount, a date, a time, a truth value or an error. */
+const VALUE = new RegExp(
+	String.raw`^(?:(?=.*\p{Nd})(?:[\p{Nd}\p{Sc}\s.,:/%()e+年月日-]|${MONTH}|[ap]m$)+|true|false|#[a-z\d/]+[!?]?)$`,
+	'iu'
+);
+
+/** Puts a text on one line, and an apostrophe before it if a spreadsheet would read it as anything but text. */
+function asText(text: string): string {
+	const line = text
+		.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]+/gu, ' ')
+		// In much of Europe, a spreadsheet begins a new cell at each semicolon.
+		.replace(/;(?="?[=+\-@＝＋－＠])/g, '; ')
+		.trim();
+	return FORMULA.test(line) || (line.length <= 60 && VALUE.test(line)) || /^[\d\s.,]+$/.test(line) ? `'${line}` : line;
 }

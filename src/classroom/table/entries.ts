@@ -5,12 +5,36 @@ import { isProgress, isStringArray } from '../progress/progress.ts';
 import type { RefusedFile, Report } from '../uploads/report.ts';
 import type { Decision, Decisions } from './decisions.ts';
 
+/** A learner on the roster. */
+export interface Listed {
+	name: string;
+	number?: string | undefined;
+}
+
+/** The roster as it's stored. */
+export interface StoredRoster {
+	names: readonly string[];
+	/** Each name's student number, or ''. Rosters from before version 7 of the class file have none. */
+	numbers?: readonly string[];
+}
+
+export const storedRoster = (roster: readonly Listed[]): StoredRoster => ({
+	names: roster.map(({ name }) => name),
+	...(roster.some(({ number }) => number) && { numbers: roster.map(({ number = '' }) => number) })
+});
+
+export const isStoredRoster = (value: unknown): value is StoredRoster =>
+	hasTexts(value) && isStringArray(value['names']) && isStringArray(value['numbers'] ?? []);
+
+const listedIn = ({ names, numbers }: StoredRoster): Listed[] =>
+	names.map((name, i) => ({ name, number: numbers?.[i] || undefined }));
+
 /** One record of the table. Records are separate, so that two pages don't overwrite each other's additions. */
 export type TableEntry = { key: string } & (
 	| { report: Report }
 	| { refused: RefusedFile }
 	| { decision: Decision; /** Key of the report that the decision applies to. */ of: string }
-	| { /** The roster. */ names: readonly string[] }
+	| StoredRoster
 	| {
 			/** Links of ended homework that only a browser had, before version 5 of the class file. */ earlier: readonly string[];
 	  }
@@ -20,7 +44,7 @@ export interface Table {
 	reports: Report[];
 	refused: RefusedFile[];
 	decisions: Decisions;
-	names: string[];
+	listed: Listed[];
 	earlier: string[];
 }
 
@@ -28,7 +52,7 @@ export const tableOf = (entries: readonly TableEntry[]): Table => ({
 	reports: entries.flatMap((entry) => ('report' in entry ? entry.report : [])),
 	refused: entries.flatMap((entry) => ('refused' in entry ? entry.refused : [])),
 	decisions: new Map(entries.flatMap((entry) => ('decision' in entry ? [[entry.of, entry.decision] as const] : []))),
-	names: entries.flatMap((entry) => ('names' in entry ? entry.names : [])),
+	listed: entries.flatMap((entry) => ('names' in entry ? listedIn(entry) : [])),
 	earlier: entries.flatMap((entry) => ('earlier' in entry ? entry.earlier : []))
 });
 
@@ -48,7 +72,7 @@ export function isTableEntry(value: unknown): value is TableEntry {
 	if ('report' in value) return isReport(value['report']);
 	if ('refused' in value) return hasTexts(value['refused'], 'source', 'why');
 	if ('decision' in value) return typeof value['of'] === 'string' && isDecision(value['decision']);
-	return isStringArray(value['names'] ?? value['earlier']);
+	return 'names' in value ? isStoredRoster(value) : isStringArray(value['earlier']);
 }
 
 function isReport(value: unknown): boolean {

@@ -28,6 +28,7 @@ export function findingText(
 		case 'plain':
 		case 'absent':
 		case 'pending':
+		case 'listedTwice':
 			return t[finding.kind];
 		case 'unreadable':
 		case 'machines':
@@ -55,7 +56,11 @@ export function findingText(
 		case 'lent':
 			return t[finding.kind](title, finding.name);
 		case 'namesake':
-			return t.namesake(finding.name);
+		case 'typedName':
+		case 'numberOnly':
+			return t[finding.kind](finding.name);
+		case 'otherNumber':
+			return t.otherNumber(finding.number);
 		case 'failed':
 			return t.failed(title, finding.message);
 		case 'assignment':

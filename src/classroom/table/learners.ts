@@ -1,6 +1,6 @@
 // Decides which files belong to the same learner.
 import { assignmentKey, normalizeName } from '../../core/grading/assignment.ts';
-import { splitName } from '../../core/grading/names.ts';
+import { looseWords, numberKey } from '../../core/grading/names.ts';
 import { accountKey, type Account } from '../uploads/accounts.ts';
 import { hashesOf } from '../uploads/report-keys.ts';
 import type { Report } from '../uploads/report.ts';
@@ -97,11 +97,11 @@ const assignmentsIn = ({ entries }: Group): string[] =>
 const namesIn = ({ entries }: Group): string[] =>
 	entries.flatMap(({ report, account, isForeign }) => {
 		const name = isForeign ? account!.name : report.name;
-		return (/\p{sc=Han}/u.test(name) ? splitName(name) : splitName(name).sort()).join(' ') || [];
+		return (/\p{sc=Han}/u.test(name) ? looseWords(name) : looseWords(name).sort()).join(' ') || [];
 	});
 
 function identityOf({ report: { seat, number }, account, decision: { label } }: Entry): Identity {
-	return { label, account: account && accountKey(account), seat, number: number && normalizeName(number) };
+	return { label, account: account && accountKey(account), seat, number: number && numberKey(number) };
 }
 
 /** Returns keys for a report. Two reports that share a key probably belong to the same learner. */
@@ -114,7 +114,7 @@ function matchKeysOf(report: Report): string[] {
 	return [
 		...own.map((link) => `under ${name} ${link}`),
 		// Student numbers can be mistyped, so part of the name must match too.
-		...(number ? [name, ...splitName(name).slice(0, 5)].map((word) => `number ${normalizeName(number)} ${word}`) : []),
+		...(number ? [name, ...looseWords(name).slice(0, 5)].map((word) => `number ${numberKey(number)} ${word}`) : []),
 		// The ID alone isn't enough for assignments and live classes, because a copied file keeps its original ID.
 		...(id && !assignment && !seat ? [`browser ${id}`] : [])
 	];

@@ -1,6 +1,7 @@
 // Computes marks from learners' reports, for the class page and `swarmlab grade`.
 import { assignedSeed, assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
 import { isForAssignment, marksOf, withVerdict, type Mark } from '../../core/grading/marks.ts';
+import { numberKey } from '../../core/grading/names.ts';
 import type { Unavailable } from '../../core/grading/submission.ts';
 import { withCurrentStepIds, type Progress } from '../progress/progress.ts';
 import { accountKey } from '../uploads/accounts.ts';
@@ -112,7 +113,7 @@ export function markAll(
 			...report,
 			isAbsent: assignment !== undefined && ![report, ...row.others].some(isHandIn),
 			learner: name,
-			number,
+			number: number && numberKey(number),
 			account: account && { id: accountKey(account), name: account.isAnonymous ? '' : account.name },
 			names: byLesson((file) => file.name),
 			hashes: byLesson((file, id) => hashesOf(file)[id]),
@@ -128,11 +129,12 @@ export function markAll(
 		const unavailable: Unavailable | undefined =
 			files.find((file) => file.unavailable)?.unavailable ??
 			(files.some((file) => waiting?.has(file)) ? { kind: 'pending' } : undefined);
+		const listed = (row.rosterFindings ?? []).filter(({ kind }) => !own.findings.some((one) => one.kind === kind));
 		const calculated = unavailable
 			? withoutPoints(own, unavailable)
 			: {
 					...own,
-					findings: [...own.findings, ...findingsOnFiles(graded, row, lessons, better, replayed)]
+					findings: [...own.findings, ...listed, ...findingsOnFiles(graded, row, lessons, better, replayed)]
 				};
 		const mark = correction ? applyCorrection(calculated, correction) : calculated;
 		const claimed = submissions[i]!.lessons;

@@ -1,29 +1,31 @@
-// Extracts learners' names from a roster exported by a spreadsheet or learning platform.
+// Extracts learners' names and student numbers from a roster exported by a spreadsheet or learning platform.
 import { NotTextError, decodeText } from '../../common/decode-text.ts';
+import { numberKey } from '../../core/grading/names.ts';
+import type { Listed } from './entries.ts';
+import { below, BLANK, headingRow, nameColumns, nameIn, numberColumn } from './roster-columns.ts';
 import { rosterRows, WHOLE_NAME } from './roster-rows.ts';
 
 const LIMITS = { bytes: 1_000_000, rows: 2000, columns: 30 };
 
 export type ListProblem = 'workbook' | 'large' | 'empty';
 
-export interface NameList {
-	/** The header row, or an empty array if the roster has none. */
-	headings: string[];
-	rows: string[][];
+/** How a roster is read. The teacher can change each of these. */
+export interface Layout {
+	hasHeading: boolean;
 	/** Indexes of the columns that make up a name. */
 	columns: number[];
+	/** Index of the column with the student numbers, or -1. */
+	number: number;
+}
+
+export interface NameList extends Layout {
+	/** The row that's the heading, or else the one that would be. */
+	first: readonly string[];
+	rows: (readonly string[])[];
 	/** The lines that were left out as titles, totals or footnotes. */
 	skipped: string[];
 }
 
-// Matches the heading of a full-name column in several languages. Headings are first lower-cased and stripped of
-// accents, spaces and punctuation.
-const FULL_NAME =
-	/^((full|display|students?|learner|participant)?names?|(student|learner|participant)s?|(学生|学员)?姓名|学生|学员|名字|nom(complet|e?t?prenom)?|prenome?t?nom|(nombre|nome)(completo)?|vollstandigername|naam|氏名|фио)$/;
-const GIVEN_NAME =
-	/^((student)?(first|given|fore)(names?)?|名|vorname|prenoms?|nombres|voornaam|imie|fornamn|fornavn|etunimi|имя)$/;
-const FAMILY_NAME =
-	/^((student)?(last|family|sur)(name)?|姓氏?|nachname|familienname|nom(defamille|dusage|usuel|denaissance|patronymique)|apellidos?|sobrenome|apelido|cognome|achternaam|nazwisko|efternamn|e[ft]ternavn|sukunimi|фамилия)$/;
 /** Matches rows in a Canvas export that aren't real students. */
 const NOT_A_STUDENT = /^(points possible|student, test)$/i;
 /** Matches the label of a row that sums up the others. */
@@ -33,8 +35,11 @@ const TOTAL =
 const NO_NAME =
 	/^(?:\P{L}+$|[(（]?共?\s*\d{1,4}\s*(?:[人名位]|\p{Ll}+(?![\p{L}\d@._])).*|#+ |[^:：]+[:：]|(?:page|第) ?\d)/u;
 
-/** @param encodings the encodings to try if the file isn't Unicode */
-export async function readNameList(file: Blob, encodings: readonly string[]): Promise<NameList | ListProblem> {
+/**
+ * Returns a roster file's text.
+ * @param encodings the encodings to try if the file isn't Unicode
+ */
+export async function readRoster(file: Blob, encodings: readonly string[]): Promise<{ text: string } | ListProblem> {
 	if (file.size > LIMITS.bytes) return 'large';
 	const bytes = new Uint8Array(await file.arrayBuffer());
 	try {
@@ -45,89 +50,81 @@ export async function readNameList(file: Blob, encodings: readonly string[]): Pr
 			!bytes.includes(10) &&
 			text.length === bytes.length &&
 			bytes.some((byte) => byte >> 5 === 4);
-		return parseNameList(isMac ? new TextDecoder('macintosh').decode(bytes) : text);
+		return { text: isMac ? new TextDecoder('macintosh').decode(bytes) : text };
 	} catch (error) {
 		if (error instanceof NotTextError) return 'workbook';
 		throw error;
 	}
 }
 
-export function parseNameList(text: string): NameList | ListProblem {
+/**
+ * @param chosen what the teacher has said about the layout. The rest follows from the columns' contents.
+ * @param typed the student numbers that learners have entered
+ */
+export function parseNameList(
+	text: string,
+	chosen: Partial<Layout> = {},
+	typed: readonly string[] = []
+): NameList | ListProblem {
 	if (text.length > LIMITS.bytes) return 'large';
-	const { rows: all, hasHeadings } = rosterRows(text);
-	if (all.length > 2 * LIMITS.rows) return 'large';
+	const { rows: read, hasHeadings } = rosterRows(text);
+	if (read.length > 2 * LIMITS.rows) return 'large';
+	const all = read.map((row) => row.slice(0, LIMITS.columns));
+	const withoutTotals = all.filter((row) => !isTotal(row));
+	const found = all.indexOf(withoutTotals[headingRow(withoutTotals)]!);
+	const hasHeading = chosen.hasHeading ?? (found >= 0 || hasHeadings);
+	const at = Math.max(0, found);
 	// A single line of headings looks like a list of names.
-	if (!/[\r\n]/.test(text.trim()) && namedColumns(all.flat()).length > 0) return 'empty';
-	// Find the header row, which may follow a title, and be repeated on each page. No other row may have its heading,
-	// because "Student" can also be a role on every row.
-	const isHeading = (row: string[], column: number): boolean =>
-		all.every((other) => other[column] !== row[column] || other.join() === row.join());
-	const named = all.slice(0, 10).findIndex((row) => namedColumns(row).some((column) => isHeading(row, column)));
-	const at = named < 0 && hasHeadings ? 0 : named;
-	const headings = all[at] ?? [];
-	const body = all
-		.slice(at + 1)
-		.filter((row) => row.join() !== headings.join())
-		.map((row) => row.slice(0, LIMITS.columns));
+	if (hasHeading && chosen.hasHeading === undefined && !/[\r\n]/.test(text.trim())) return 'empty';
+	const body = hasHeading ? below(all, at) : all;
 	if (body.length > LIMITS.rows) return 'large';
-	const columns = named < 0 ? likelyColumns(body) : namedColumns(headings);
-	const names = body.map((row) => nameIn(row, columns));
-	const isRare = 2 * names.filter((name) => NO_NAME.test(name)).length <= names.length;
-	const remarks = new Set(body.filter((row, i) => isTotal(row) || (isRare && NO_NAME.test(names[i]!))));
-	const rows = body.filter((row) => !remarks.has(row));
-	// A Markdown table must have headings, so people put the first learner there.
-	if (named < 0 && WHOLE_NAME.test(nameIn(headings, columns))) remarks.add(headings);
-	const list = { headings, rows, columns, skipped: [...remarks].map((row) => row.filter(Boolean).join(' ')) };
-	return namesIn(list).length > 0 ? list : 'empty';
+	const learners = body.filter((row) => !isTotal(row) && !row.some((cell) => NOT_A_STUDENT.test(cell)));
+	const columns = chosen.columns ?? nameColumns(learners);
+	const hasNoName = (row: readonly string[]): boolean => NO_NAME.test(nameIn(row, columns));
+	const isRare = 2 * learners.filter(hasNoName).length <= learners.length;
+	const rows = learners.filter((row) => nameIn(row, columns) !== '' && !(isRare && hasNoName(row)));
+	const kept = new Set(rows);
+	const skipped = [...(hasHeading ? all.slice(0, at) : []), ...body.filter((row) => !kept.has(row))];
+	const number = chosen.number ?? numberColumn(rows, columns, typed) ?? -1;
+	if (rows.length === 0 && Object.keys(chosen).length === 0) return 'empty';
+	const first = all[hasHeading ? at : 0] ?? [];
+	return { hasHeading, first, rows, columns, number, skipped: skipped.map((row) => row.filter(Boolean).join(' ')) };
 }
 
 /** Returns a cell that's left out although it may be a learner, because a roster without headings has several per line. */
-export function unusedName({ headings, rows, columns }: NameList): string | undefined {
-	if (headings.length > 0) return undefined;
+export function unusedName({ hasHeading, rows, columns }: NameList): string | undefined {
+	if (hasHeading) return undefined;
 	const others = rows.flatMap((row) => row.filter((cell, i) => !columns.includes(i) && WHOLE_NAME.test(cell)));
 	return new Set(others).size === others.length ? others[0] : undefined;
 }
 
-const nameIn = (row: readonly string[], columns: readonly number[]): string =>
-	columns
-		.map((column) => row[column] ?? '')
-		.join(' ')
-		.trim();
-
-export function namesIn({ rows, columns }: NameList): string[] {
-	const names = rows.map((row) => nameIn(row, columns));
-	// Remove spaces inside Chinese names, because two-character names are often padded to three.
-	return names
-		.filter((name) => name !== '' && !NOT_A_STUDENT.test(name))
-		.map((name) => name.replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, ''));
+export function learnersIn({ rows, columns, number }: NameList): Listed[] {
+	const seen = new Set<string>();
+	return rows.flatMap((row) => {
+		// Remove spaces inside Chinese names, because two-character names are often padded to three.
+		const name = nameIn(row, columns).replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, '');
+		const own = BLANK.test(row[number] ?? '') ? undefined : row[number];
+		// Platforms list a learner once for each of their groups.
+		const key = `${numberKey(own ?? '')} ${name}`;
+		if (own && seen.has(key)) return [];
+		seen.add(key);
+		return { name, number: own };
+	});
 }
+
+/** Writes a roster with a line for each learner. `WRITTEN` is its layout. */
+export const rosterText = (roster: readonly Listed[]): string =>
+	roster
+		.map(({ name, number }) => {
+			const cell = /[,;"|，；、]| (?:and|&) /.test(name) ? `"${name.replaceAll('"', '""')}"` : name;
+			return number ? `${cell}\t${number}` : cell;
+		})
+		.join('\n');
+
+export const WRITTEN: Layout = { hasHeading: false, columns: [0], number: 1 };
 
 function isTotal(row: readonly string[]): boolean {
 	const [first = '', ...others] = row.filter(Boolean);
 	// "Sum" is also a family name, which then has a given name beside it.
 	return TOTAL.test(first) && (/\p{sc=Han}/u.test(first) || others.every((cell) => /^\P{L}*\d/u.test(cell)));
-}
-
-function namedColumns(row: readonly string[]): number[] {
-	const words = row.map((cell) => cell.toLowerCase().normalize('NFD').replace(/\P{L}/gu, ''));
-	const [whole = -1, given = -1, family = -1] = [FULL_NAME, GIVEN_NAME, FAMILY_NAME].map((heading) =>
-		words.findIndex((word, i) => heading.test(word) && !/[\d#]/.test(row[i]!))
-	);
-	// If there's a column for only the given or family name, treat the "Name" column as the other part.
-	const parts = [...new Set([given < 0 ? whole : given, family < 0 ? whole : family])].filter((column) => column >= 0);
-	return words[family]?.startsWith('姓') ? parts.reverse() : parts;
-}
-
-/**
- * Guesses the name columns of a roster without headings: the first text column, plus the next if names are split across
- * two.
- */
-function likelyColumns(rows: readonly (readonly string[])[]): number[] {
-	const cellsOf = (column: number): string[] => rows.map((row) => row[column] ?? '');
-	const mostly = (column: number, pattern: RegExp): boolean =>
-		2 * cellsOf(column).filter((cell) => pattern.test(cell)).length > rows.length;
-	const isNames = (column: number): boolean =>
-		mostly(column, /^\p{L}[^@\d]+$/u) && 2 * new Set(cellsOf(column)).size > rows.length;
-	const first = Array.from({ length: LIMITS.columns }, (_, column) => column).find(isNames) ?? 0;
-	return isNames(first + 1) && !mostly(first, / |\p{sc=Han}{2}/u) ? [first, first + 1] : [first];
 }

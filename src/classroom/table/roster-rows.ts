@@ -10,6 +10,10 @@ const RULE = /^[\s|:+]*[-=][\s|:+=-]+$/;
 /** Matches a name of several words, or a Chinese one. */
 export const WHOLE_NAME = /^(?:\p{L}[\p{L}\p{M}.'’-]*(?: [\p{L}\p{M}.'’-]+)+|[\p{sc=Han}·]{2,})$/u;
 
+const NUMBER = String.raw`(?<number>[A-Za-z]{0,3}\d{3}[\dA-Za-z-]{0,12})`;
+const NAME = String.raw`(?<name>\p{L}[^\d:：]{0,100}?)`;
+const BESIDE_NUMBER = new RegExp(`^(?:${NUMBER}[ ,;，:–-]{1,3}${NAME}|${NAME}[ ,;，(（#–-]{1,3}${NUMBER}[)）]?)$`, 'u');
+
 export interface RosterRows {
 	rows: string[][];
 	/** True if the text itself marks the first row as headings. */
@@ -18,15 +22,27 @@ export interface RosterRows {
 
 export function rosterRows(given: string): RosterRows {
 	const [hint = '', sign] = /^\ufeff?(?:"?sep=(.)"?[\r\n]+)?/i.exec(given) ?? [];
-	const text = given.slice(hint.length);
+	const text = given.slice(hint.length).replace(/^```\w*\r?$/gm, '');
 	const lines = text.split(/[\r\n]+/).filter((line) => line.trim() !== '');
 	const table = markdownTable(lines);
 	const list = sign || text.includes('\t') ? undefined : (recipientsIn(lines) ?? runningList(lines));
 	const rows = table?.rows ?? list?.map((name) => [name]) ?? separatedRows(text, sign);
+	const cleaned = rows.map((row) => row.map(cleanCell)).filter((row) => row.some(Boolean) && !RULE.test(row.join('')));
 	return {
-		rows: rows.map((row) => row.map(cleanCell)).filter((row) => row.some(Boolean) && !RULE.test(row.join(''))),
+		rows: withNumbersApart(cleaned),
 		hasHeadings: table?.hasHeadings ?? false
 	};
+}
+
+/** Gives the numbers in lines such as "0042 Ana Lima" and "Ana Lima (0042)" a column of their own, after the names. */
+function withNumbersApart(rows: string[][]): string[][] {
+	if (rows.some((row) => row.length > 2 || /^\D+$/.test(row[1] ?? ''))) return rows;
+	const apart = rows.map((row) => {
+		const { name, number } = (row[1] ? undefined : BESIDE_NUMBER.exec(row[0]!)?.groups) ?? {};
+		return name && number ? [name, number] : row;
+	});
+	// In "Student 001", the number is a part of the name.
+	return 2 * new Set(apart.map(([name]) => name)).size > rows.length ? apart : rows;
 }
 
 function markdownTable(all: readonly string[]): RosterRows | undefined {
@@ -100,7 +116,9 @@ function cleanCell(cell: string): string {
 	const text = cell
 		.replace(/\s+/g, ' ')
 		.trim()
-		.replace(/^(\d+[.)] |\d+、|[-*•+] (\[[ xX]\] )?|'(?=[=+@\d-]))/, '')
+		.replace(/^(\d+[.)] |\d+、|[-*•+] (\[[ xX]\] )?|'(?=[=+@\d-])|#(?=[a-zA-Z]{0,5}\d))/, '')
+		.replace(/^(\d+)[.,]0$/, '$1')
+		.replace(/^="(.*)"$/, '$1')
 		.replace(/^\[(.+)\]\(\S+\)$/, '$1')
 		.replace(/^(\*\*?|__|`)(.+)\1$/, '$2');
 	if (!text.includes('@')) return text;

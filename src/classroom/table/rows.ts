@@ -1,7 +1,8 @@
 // Makes a row for each learner, and chooses which of their files to grade.
 import { assignmentKey, normalizeName, type Assignment } from '../../core/grading/assignment.ts';
 import { isForAssignment } from '../../core/grading/marks.ts';
-import { isSamePerson, nameSimilarity } from '../../core/grading/names.ts';
+import { isSamePerson, nameSimilarity, numberKey } from '../../core/grading/names.ts';
+import type { Finding } from '../../core/grading/submission.ts';
 import { accountsOf, type Account } from '../uploads/accounts.ts';
 import type { Correction, Decision, Decisions } from './decisions.ts';
 import { reportKey } from '../uploads/report-keys.ts';
@@ -17,6 +18,8 @@ export interface Row {
 	account: Account | undefined;
 	/** The learner's student number. */
 	number: string | undefined;
+	/** How the name and the number that the learner has entered differ from the roster's, which replace them. */
+	rosterFindings?: readonly Finding[];
 	/** The file that gives the row its date. In an assignment, it's the newest one whose work counts. */
 	report: Report;
 	others: Report[];
@@ -58,7 +61,11 @@ export function rowsOf(
 }
 
 /** Returns the learner's name, with an ID to distinguish learners who share a name. */
-export function labelOf({ name, account, number }: Row): string {
+export function labelOf({
+	name,
+	account,
+	number
+}: Pick<Row, 'name'> & Partial<Pick<Row, 'account' | 'number'>>): string {
 	const id = account?.isAnonymous ? undefined : (account?.id ?? number);
 	return id ? `${name} (${id})` : name;
 }
@@ -117,7 +124,11 @@ function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): R
 		correction !== undefined && ![correctionIn(entry)?.of, reportKey(entry.report)].includes(correction.of);
 	return {
 		key: reportKey(report),
-		name: nameOf(report, account).slice(0, MAX_NAME_LENGTH),
+		// A file from home doesn't rename a learner whom the teacher knows from class.
+		name: nameOf((!account && sorted.find((entry) => entry.report.seat)?.report) || report, account).slice(
+			0,
+			MAX_NAME_LENGTH
+		),
 		account,
 		number: account?.isAnonymous ? undefined : first((entry) => entry.report.number),
 		report,
@@ -149,7 +160,7 @@ function filesToCombine(entries: readonly Entry[]): Report[] {
 function hasSameAuthor(one: Entry, other: Entry): boolean {
 	const [{ name, number }, { name: otherName, number: otherNumber }] = [one.report, other.report];
 	if (normalizeName(name) === normalizeName(otherName)) return true;
-	if (number && otherNumber && normalizeName(number) === normalizeName(otherNumber))
+	if (number && otherNumber && numberKey(number) === numberKey(otherNumber))
 		return nameSimilarity(name, otherName) !== 'unrelated';
 	return one.isForeign === other.isForeign && isSamePerson(name, otherName);
 }

@@ -1,5 +1,6 @@
 import { isRejected } from '../../core/grading/marks.ts';
 import { isQuestion } from '../../core/grading/submission.ts';
+import type { Listed } from './entries.ts';
 import { isCorrectionOutdated } from './rows.ts';
 import type { Marked } from './standing.ts';
 
@@ -35,9 +36,9 @@ export function statusOf(marked: Marked, hasPoints: boolean): Status | undefined
 
 /**
  * Counts the rows of each status in a homework's table.
- * @param absent the names on the roster that have no row of their own
+ * @param absent the learners on the roster who have no row of their own
  */
-export function countStatuses(standings: readonly Marked[], absent: readonly string[]): Record<Status, number> {
+export function countStatuses(standings: readonly Marked[], absent: readonly Listed[]): Record<Status, number> {
 	const counts = { graded: 0, missing: absent.length, look: 0 };
 	for (const status of standings.flatMap((one) => statusOf(one, true) ?? [])) counts[status]++;
 	return counts;

@@ -15,9 +15,10 @@ import { parseFields, parseWork } from './work.ts';
 /**
  * Version of the class file format. Version 2 added hand-ins and student numbers, version 3 a learner's earlier
  * hand-ins, version 4 open goals, requests for help and separate homework, version 5 ended homework and the table's
- * entries, and version 6 votes and unsent work. All of these are optional. For older files, see `upgradedAs` and `homeworkInHandIns`.
+ * entries, version 6 votes and unsent work, and version 7 the roster's student numbers. All of these are optional.
+ * For older files, see `upgradedAs` and `homeworkInHandIns`.
  */
-const VERSION = 6;
+const VERSION = 7;
 /** The file is compacted once it has doubled in size and grown by at least this many characters. */
 const MIN_GROWTH = 1_000_000;
 

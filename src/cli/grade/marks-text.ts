@@ -1,5 +1,6 @@
 import { isLiveProgress } from '../../classroom/table/class-work.ts';
 import { dateOf } from '../../classroom/table/date-of.ts';
+import type { Listed } from '../../classroom/table/entries.ts';
 import { changeTexts, reasonTexts } from '../../classroom/table/finding-text.ts';
 import type { Problem, RefusedFile, Report } from '../../classroom/uploads/report.ts';
 import { isCounted, labelOf } from '../../classroom/table/rows.ts';
@@ -10,8 +11,8 @@ import { classTexts } from '../../languages/en/class.ts';
 
 interface Graded {
 	marked: readonly Marked[];
-	/** The names on the roster that have no row. */
-	absent: readonly string[];
+	/** The learners on the roster who have no row. */
+	absent: readonly Listed[];
 	lessons: readonly ClassLesson[];
 	refused: readonly RefusedFile[];
 	hasPoints: boolean;
@@ -65,7 +66,7 @@ export function marksText({ marked, absent, lessons, refused, hasPoints }: Grade
 			];
 		});
 	const nothing = hasPoints ? t.outOf(0, lessons.length * LESSON_POINTS) : '0 ticked';
-	for (const name of absent) rows.push(headOf(t.verdicts.absent, nothing, name), `    ${t.onlyOnRoster}`);
+	for (const one of absent) rows.push(headOf(t.verdicts.absent, nothing, labelOf(one)), `    ${t.onlyOnRoster}`);
 	const aside = [
 		...refused.map(refusalText),
 		...marked.flatMap((one) =>

@@ -15,6 +15,15 @@ export function splitName(name: string): string[] {
 	return bare.match(/\p{sc=Han}|[^\p{sc=Han}\P{L}]+|\d+/gu) ?? [];
 }
 
+/** Like `splitName`, but drops the "e" after a, o and u, so that Mueller matches Müller. */
+export const looseWords = (name: string): string[] => splitName(name).map((word) => word.replace(/(?<=[aou])e/g, ''));
+
+/** Normalises a student number. People leave out its separators, and spreadsheets its leading zeros. */
+export const numberKey = (number: string): string =>
+	normalizeName(number)
+		.replace(/[\s'#./-]/g, '')
+		.replace(/^0+(?=.)/, '');
+
 /**
  * Returns true if two names have the same words, in any order. Spaces may be missing, because Canvas writes "Ana Lima"
  * as "limaana".
@@ -41,10 +50,7 @@ export type NameSimilarity = 'same' | 'related' | 'unrelated' | 'unknown';
 
 export function nameSimilarity(typed: string, listed: string): NameSimilarity {
 	if (isSamePerson(typed, listed)) return 'same';
-	// Drop the "e" after a, o and u, so that Mueller matches Müller.
-	const [own = [], other = []] = [typed, listed].map((name) =>
-		splitName(name).map((word) => word.replace(/(?<=[aou])e/g, ''))
-	);
+	const [own = [], other = []] = [typed, listed].map(looseWords);
 	if (![own, other].every((words) => /^[a-z]+$/.test(words.join('')))) return 'unknown';
 	return own.some((word) => word.length > 1 && other.join(' ').includes(word)) ? 'related' : 'unrelated';
 }

@@ -59,6 +59,8 @@ export type Finding =
 	| { kind: 'unrecorded'; lesson: string; steps: number }
 	/** Other learners' progress was imported. An empty name stands for an edited file. */
 	| { kind: 'loaded'; names: string[] }
+	/** The row has the roster's name, because the student number is the same. The learner has entered this one. */
+	| { kind: 'typedName'; name: string }
 	/** The lesson is taken from another of the learner's files. */
 	| { kind: 'otherFile'; lesson: string; file: FileName }
 	/** Outside an assignment, a file under another name has more ticks in the lesson than the one that counts. */
@@ -71,6 +73,12 @@ type Question =
 	| { kind: 'otherName'; sender: string; name: string }
 	/** Another submission has the same name or student number, and may be from the same person. */
 	| { kind: 'namesake'; name: string }
+	/** Only the student number ties the row to the roster's name. The learner has entered this, quite different one. */
+	| { kind: 'numberOnly'; name: string }
+	/** The name is on the roster, but the learner has entered this student number instead of the roster's. */
+	| { kind: 'otherNumber'; number: string }
+	/** The roster has the name more than once, and no student number says who this is. */
+	| { kind: 'listedTwice' }
 	/** Another submission has the same name and some of the same keystrokes. */
 	| { kind: 'overlap'; lesson: string; name: string }
 	/** Another of the learner's files claims more steps than the one that counts, but its replay doesn't confirm them. */
@@ -79,4 +87,13 @@ type Question =
 	| ({ kind: 'fewerPoints'; lesson: string } & Record<'counted' | 'other', FileName & { points: number | undefined }>);
 
 export const isQuestion = ({ kind }: Finding): boolean =>
-	['otherName', 'namesake', 'overlap', 'unconfirmedFile', 'fewerPoints'].includes(kind);
+	[
+		'otherName',
+		'namesake',
+		'numberOnly',
+		'otherNumber',
+		'listedTwice',
+		'overlap',
+		'unconfirmedFile',
+		'fewerPoints'
+	].includes(kind);

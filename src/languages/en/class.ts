@@ -24,13 +24,19 @@ export const classTexts = {
 	names: {
 		title: 'Roster',
 		lead: (whereSaved: string): string =>
-			`To see who's missing, type one name per line, or paste cells from a spreadsheet. ${whereSaved}`,
+			`To see who's missing, type one name per line, with the student number if you have it, or paste cells from a spreadsheet. ${whereSaved}`,
 		inBrowser: 'The names stay in this browser.',
 		inFile: `The names are kept in the class's file, on the computer that runs "swarmlab class". Anybody with your secret address can see them.`,
 		open: 'Open a CSV file',
 		remove: 'Remove the roster',
 		columns: 'Columns with the name',
-		count: (n: number): string => units(n, 'name'),
+		numberColumn: 'Column with the student number',
+		noColumn: 'None',
+		read: 'What Swarmlab has read',
+		firstRead: (n: number): string => `The first ${n} that Swarmlab has read`,
+		isHeading: (line: string): string => `"${line}" is a heading`,
+		count: (n: number, numbered: number): string =>
+			units(n, 'name') + (numbered > 0 ? `, ${numbered} with a student number` : ''),
 		skipped: (text: string): string => `These lines don't look like names, so they're left out: ${text}`,
 		unused: (name: string): string =>
 			`"${name}" and the rest of its column are left out. If those are learners too, put each name on its own line.`,

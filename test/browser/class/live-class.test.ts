@@ -121,12 +121,14 @@ it('without a server, the class page keeps its table, answers and roster, and lo
 	const devTools = await page.context().newCDPSession(page);
 	await devTools.send('Storage.clearDataForOrigin', { origin: new URL(page.url()).origin, storageTypes: 'indexeddb' });
 	await give('b.json', Buffer.from('{}'));
-	await give('roster.csv', Buffer.from('Surname;First name\r\nLima;José\r\nMüller;Ben\r\n', 'latin1'));
+	await give('roster.csv', Buffer.from('Matrikel;Rufname;Familie\r\n0042;José;Lima\r\n0107;Ben;Müller\r\n', 'latin1'));
 	await says(page, '#attendance', 'Ben Müller');
+	await says(page, '#roster-read', '0107');
 	expect(await axe(page)).toEqual([]);
 	await page.reload();
 	await says(page, 'tbody', t.table.where('Your first swarm', 5));
 	await says(page, '#attendance', `${t.names.missing(1, 2)} Ben Müller`);
+	await says(page, 'tbody', 'Jose Lima (0042)');
 	// The choices are shuffled: the learner voted for the lesson file's third choice, which is displayed first.
 	await votes(page).toEqual(['1', '0', '0']);
 	expect(await page.locator('#answers article li').first().textContent()).toContain('None');

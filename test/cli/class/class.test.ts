@@ -284,7 +284,7 @@ it("never confirms a hand-in that it hasn't saved", async () => {
 	expect(await handIn(base, KEY, fileFor('1'))).toBe('large');
 });
 
-it.each([1, 2, 3, 4, 5])('opens a class of version %i', (version) => {
+it.each([1, 2, 3, 4, 5, 6])('opens a class of version %i', (version) => {
 	const head = { swarmlab: 'class', version, id: 'abc', secret: 'secret', plan: week('1') };
 	const seat = {
 		seat: 'a',
@@ -297,7 +297,7 @@ it.each([1, 2, 3, 4, 5])('opens a class of version %i', (version) => {
 	writeFileSync(path, `${JSON.stringify(head)}\n${JSON.stringify(seat)}\n`);
 	const file = new ClassFile(path);
 	expect([file.head, ...file.seats.values()]).toEqual([
-		{ ...head, version: 6, ...(version < 5 && { upgradedAs: 'A' }) },
+		{ ...head, version: 7, ...(version < 5 && { upgradedAs: 'A' }) },
 		seat
 	]);
 });
@@ -306,7 +306,7 @@ it("doesn't touch a class file that is corrupt, newer, of another type or in use
 	const head = readFileSync(path, 'utf8');
 	for (const [text, message] of [
 		[`${head}oops\n`, 'class.jsonl:2: this line is damaged'],
-		[head.replace('"version":6', '"version":7'), 'newer version'],
+		[head.replace('"version":7', '"version":8'), 'newer version'],
 		['My notes', "isn't the file of a class"]
 	] as const) {
 		writeFileSync(path, text);
@@ -433,7 +433,7 @@ it("two pages share the table through the class's file, and resend what it could
 		for (const own of [one.entries, other.entries, [...new ClassFile(path).entries.values()]])
 			expect(own).toEqual(entries);
 	};
-	const names = { key: 'names', names: ['Ana'] };
+	const names = { key: 'names', names: ['Ana'], numbers: ['0042'] };
 	const removal = (isRemoved: boolean) => ({ key: 'decision a', of: 'a', decision: { isRemoved } });
 	one.put([removal(true)]);
 	other.put([names]);

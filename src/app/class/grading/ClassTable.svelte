@@ -6,6 +6,7 @@
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { timeText } from '../time-text.ts';
 	import MarkDialog from './MarkDialog.svelte';
+	import type { Listed } from '../../../classroom/table/entries.ts';
 	import { labelOf } from '../../../classroom/table/rows.ts';
 	import { findBottleneck, type ClassLesson, type Marked, type Standing } from '../../../classroom/table/standing.ts';
 	import {
@@ -27,8 +28,8 @@
 		taught: readonly ClassLesson[];
 		name: string;
 		assignment: Assignment | undefined;
-		/** The names on the roster that have no standing. They count as missing. */
-		absent: readonly string[];
+		/** The learners on the roster who have no standing. They count as missing. */
+		absent: readonly Listed[];
 	}
 
 	let { standings, lessons, taught, name, assignment, absent }: Props = $props();
@@ -232,9 +233,13 @@
 					{#if !hasPoints}{@render details(standing)}{/if}
 				</tr>
 			{/each}
-			{#each absent.toSorted(order.compare) as learner, i (i)}
+			{#each absent.toSorted((a, b) => order.compare(labelOf(a), labelOf(b))) as learner, i (i)}
 				<tr>
-					<th scope="row"><span class="name">{learner}</span></th>
+					<th scope="row">
+						<span class="name">{learner.name}</span><span class="id">
+							{labelOf(learner).slice(learner.name.length)}
+						</span>
+					</th>
 					{#if hasPoints}
 						<td><StatusBadge status="missing" /></td>
 						<td>{words.marks.outOf(0, lessons.length * LESSON_POINTS)}</td>

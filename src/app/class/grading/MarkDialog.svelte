@@ -57,7 +57,9 @@
 	<p>
 		{report.savedAt === 0
 			? report.source
-			: t.source(sourceOf(report, texts()), timeText(report.savedAt, app.settings.language, texts()))}
+			: report.seat && !report.assignment && !marked.hasStarted
+				? sourceOf(report, texts())
+				: t.source(sourceOf(report, texts()), timeText(report.savedAt, app.settings.language, texts()))}
 	</p>
 	<div class="verdict">
 		<strong>{t.verdicts[mark.verdict]}</strong>

@@ -1,18 +1,19 @@
 <!-- @component Lists who's on the roster but hasn't turned up, and the other way round. -->
 <script lang="ts">
+	import type { Attendance } from '../../../classroom/table/attendance.ts';
 	import { useTexts } from '../texts.ts';
 	import { roster } from './roster.svelte.ts';
 
-	let { missing, unlisted }: { missing: readonly string[]; unlisted: readonly string[] } = $props();
+	let { missing, unlisted }: Attendance = $props();
 	const texts = useTexts();
 	let t = $derived(texts());
 </script>
 
-{#if roster.names.length > 0}
+{#if roster.listed.length > 0}
 	<div id="attendance">
 		<p>
-			<strong>{missing.length > 0 ? t.names.missing(missing.length, roster.names.length) : t.names.complete}</strong>
-			{t.answers.names(missing)}
+			<strong>{missing.length > 0 ? t.names.missing(missing.length, roster.listed.length) : t.names.complete}</strong>
+			{t.answers.names(missing.map(({ name }) => name))}
 		</p>
 		{#if unlisted.length > 0}<p><strong>{t.names.unlisted}</strong> {t.answers.names(unlisted)}</p>{/if}
 	</div>

@@ -40,8 +40,7 @@
 	let t = $derived(texts());
 	const book = new Gradebook(settings);
 	let { course, lessons, assignment, answers, shown, taught, standings } = $derived(book);
-	let { rows, removed } = $derived(book.table);
-	let absent = $derived(book.attendance.missing);
+	let { rows, removed, missing: absent, unlisted } = $derived(book.table);
 	let plans = $derived(READY_PLANS.current?.[settings.language] ?? []);
 	let readyPlan = $derived(plans.find(({ id }) => id === planId));
 	let adopted = $derived(plans.find(({ id }) => id === roster.plan.ready));
@@ -158,9 +157,10 @@
 			{:else}
 				{const editor = $derived(NAME_EDITOR.current)}
 				{#if editor}<editor.default
-						names={roster.names}
+						listed={roster.listed}
+						numbers={book.numbers}
 						file={sheet}
-						onchange={(names) => roster.setNames(names)}
+						onchange={(listed) => roster.setListed(listed)}
 					/>{/if}
 			{/if}
 		</section>
@@ -172,13 +172,13 @@
 		</live.Room>
 	{/if}
 
-	<Attendance {...book.attendance} />
+	<Attendance missing={absent} {unlisted} />
 	{#if isTeaching}<ClassAnswers reports={answers} {lessons} />{/if}
 
 	<FileDrop steps={stepIdsOf(course)} isLive={isTeaching} onfiles={showTable} onsheet={showSheet} bind:this={files} />
 
 	{#if roster.hasUploadError}<p class="note bad" role="alert">{t.notInFile}</p>{/if}
-	{#if !isTeaching && roster.hasStorageError && roster.reports.length + roster.names.length + roster.decisions.size > 0}<p
+	{#if !isTeaching && roster.hasStorageError && roster.reports.length + roster.listed.length + roster.decisions.size > 0}<p
 			class="note bad"
 			role="alert"
 		>

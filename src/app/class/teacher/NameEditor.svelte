@@ -6,32 +6,38 @@
 	import { untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
+	import type { Listed } from '../../../classroom/table/entries.ts';
 	import {
+		learnersIn,
 		parseNameList,
-		readNameList,
-		namesIn,
+		readRoster,
+		rosterText,
 		unusedName,
+		WRITTEN,
+		type Layout,
 		type ListProblem,
 		type NameList
 	} from '../../../classroom/table/name-list.ts';
 	import { liveClass } from '../live/lazy.ts';
 	import { useTexts } from '../texts.ts';
+	import RosterReading from './RosterReading.svelte';
 
 	interface Props {
-		names: readonly string[];
+		listed: readonly Listed[];
+		/** The student numbers that learners have entered. */
+		numbers: readonly string[];
 		/** A file of names that was dropped on the page. */
 		file: File | undefined;
-		onchange: (names: string[]) => void;
+		onchange: (listed: Listed[]) => void;
 	}
 
-	let { names, file, onchange }: Props = $props();
+	let { listed, numbers, file, onchange }: Props = $props();
 	const settings = useSettings();
 	const texts = useTexts();
 	let t = $derived(texts().names);
-	/** Formats the names one per line, quoting those that contain a separator so that they parse back unchanged. */
-	const linesOf = (all: readonly string[]): string =>
-		all.map((name) => (/[,;"|，；、]| (?:and|&) /.test(name) ? `"${name.replaceAll('"', '""')}"` : name)).join('\n');
-	let text = $state(untrack(() => linesOf(names)));
+	let text = $state(untrack(() => rosterText(listed)));
+	/** What the teacher has said about the text's layout. */
+	let chosen: Partial<Layout> = untrack(() => (listed.length > 0 ? WRITTEN : {}));
 	let list = $state.raw<NameList | undefined>();
 	let problem = $state<ListProblem | undefined>();
 	let remarks = $derived.by(() => {
@@ -42,31 +48,37 @@
 	});
 	let fileButton: HTMLInputElement;
 
-	function take(read: NameList | ListProblem | undefined): void {
-		problem = typeof read === 'string' ? read : undefined;
-		if (typeof read === 'string') return;
-		list = read;
-		onchange(read ? namesIn(read) : []);
+	function read(): void {
+		const result = text.trim() === '' ? undefined : parseNameList(text, chosen, numbers);
+		problem = typeof result === 'string' ? result : undefined;
+		if (typeof result === 'string') return;
+		list = result;
+		onchange(result ? learnersIn(result) : []);
 	}
 
 	function type(typed: string): void {
+		const lines = new Set(text.split('\n'));
+		const now = typed.split('\n');
+		// A correction keeps the layout, so that it can't turn the first learner into a heading. Another roster has its own.
+		const isCorrection = now.filter((line) => !lines.has(line)).length <= Math.max(1, now.length / 2) && lines.size > 1;
+		if (!isCorrection || typed.trim() === '') chosen = {};
 		text = typed;
-		take(typed.trim() === '' ? undefined : parseNameList(typed));
+		read();
 	}
 
-	async function open(chosen: File | undefined): Promise<void> {
-		if (!chosen) return;
-		take(await readNameList(chosen, settings.t.givenFiles.encodings));
-		if (!problem) text = linesOf(names);
+	async function open(sheet: File | undefined): Promise<void> {
+		if (!sheet) return;
+		const result = await readRoster(sheet, settings.t.givenFiles.encodings);
+		const parsed = typeof result === 'string' ? result : parseNameList(result.text);
+		if (typeof result === 'string' || typeof parsed === 'string') return void (problem = parsed as ListProblem);
+		text = result.text.replace(/\r\n?/g, '\n');
+		chosen = {};
+		read();
 	}
 
-	function toggle(column: number): void {
-		const { columns } = list!;
-		take({
-			...list!,
-			columns: columns.includes(column) ? columns.filter((one) => one !== column) : [...columns, column]
-		});
-		text = linesOf(names);
+	function choose(layout: Partial<Layout>): void {
+		chosen = { ...chosen, ...layout };
+		read();
 	}
 
 	$effect(() => {
@@ -77,23 +89,14 @@
 <label for="names">{t.lead(liveClass ? t.inFile : t.inBrowser)}</label>
 <textarea id="names" rows="6" spellcheck="false" value={text} oninput={({ currentTarget }) => type(currentTarget.value)}
 ></textarea>
-{#if list && list.rows[0]!.length > 1}
-	<div role="group" aria-labelledby="name-columns">
-		<strong id="name-columns">{t.columns}</strong>
-		{#each list.rows[0]! as cell, i (i)}
-			<label>
-				<input type="checkbox" checked={list.columns.includes(i)} onchange={() => toggle(i)} />{list.headings[i] ||
-					cell ||
-					i + 1}
-			</label>
-		{/each}
-	</div>
-{/if}
 <div>
 	<button class="button" onclick={() => fileButton.click()}><Icon name="open" />{t.open}</button>
-	{#if names.length > 0}<button class="button ghost" onclick={() => type('')}>{t.remove}</button>{/if}
-	<p role="status" class={{ note: problem, bad: problem }}>{problem ? t.problems[problem] : t.count(names.length)}</p>
+	{#if listed.length > 0}<button class="button ghost" onclick={() => type('')}>{t.remove}</button>{/if}
+	<p role="status" class={{ note: problem, bad: problem }}>
+		{problem ? t.problems[problem] : t.count(listed.length, listed.filter(({ number }) => number).length)}
+	</p>
 </div>
+{#if list && !problem}<RosterReading {list} {listed} onchoose={choose} />{/if}
 <div role="status">
 	{#each remarks as remark (remark)}<p class="note">{remark}</p>{/each}
 </div>
@@ -124,24 +127,11 @@
 		gap: 0.25rem 1rem;
 	}
 
-	div label {
-		display: flex;
-		align-items: center;
-		gap: 0.375rem;
-		min-height: var(--hit);
-		overflow-wrap: anywhere;
-		accent-color: var(--solid);
-	}
-
 	div:empty {
 		position: absolute;
 	}
 
 	[for] {
 		color: var(--ink-2);
-	}
-
-	strong {
-		font-weight: 600;
 	}
 </style>

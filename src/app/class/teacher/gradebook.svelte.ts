@@ -1,4 +1,4 @@
-import { attendanceOf } from '../../../classroom/table/attendance.ts';
+import { withRoster } from '../../../classroom/table/attendance.ts';
 import { answersOf, taughtLessons } from '../../../classroom/table/class-work.ts';
 import { commonAssignment, markAll, replaysOf } from '../../../classroom/table/marking.ts';
 import type { Replayed } from '../../../classroom/table/best-work.ts';
@@ -44,16 +44,17 @@ export class Gradebook {
 	});
 	readonly key = $derived(this.assignment && assignmentKey(this.assignment));
 
-	readonly table = $derived(
+	private readonly unmatched = $derived(
 		rowsOf(
 			{ reports: [...roster.reports, ...(LIVE.loaded?.teaching.reportsFor(this.key) ?? [])], refused: roster.refused },
 			this.assignment,
 			roster.decisions
 		)
 	);
-	/** The learners' names, serialised so that `attendance` is only recomputed when the names change. */
-	private readonly names = $derived(JSON.stringify(this.table.rows.map(({ name }) => name).sort()));
-	readonly attendance = $derived(attendanceOf(roster.names, JSON.parse(this.names) as string[]));
+	/** The rows with the roster's names and numbers, and who's missing. */
+	readonly table = $derived({ ...this.unmatched, ...withRoster(roster.listed, this.unmatched.rows) });
+	/** The student numbers that learners have entered. */
+	readonly numbers = $derived(this.unmatched.rows.flatMap(({ number }) => number ?? []));
 	/** Each learner's progress, with their quiz answers. */
 	readonly answers = $derived(this.table.rows.map(answersOf));
 	/** The assignment's lessons, or else the class's. If it lists none, these are all lessons that anybody has started. */

@@ -17,7 +17,8 @@ import {
 } from '../../../classroom/class-plan.ts';
 import { earlierHomework, earlierLinks, identityOf, newIdentity } from '../../../classroom/homework-list.ts';
 import { entriesOfClass } from '../../../classroom/table/browser-entries.ts';
-import { tableOf, type TableEntry } from '../../../classroom/table/entries.ts';
+import { storedRoster, tableOf, type Listed, type TableEntry } from '../../../classroom/table/entries.ts';
+import { loadRoster, ROSTER_KEY, saveRoster } from './saved-roster.ts';
 import { TableStore, withoutReplays, type StoredEntry } from './table-store.ts';
 import type { TeacherClient } from '../live/client.ts';
 import { UPLOADS } from '../lazy.ts';
@@ -32,7 +33,7 @@ const NO_CLASS: ClassPlan = { name: '', lessons: [], size: 100 };
 /** The value of `viewed` for a table without homework. It can't be an assignment's key, which has a line break. */
 export const NO_HOMEWORK = 'none';
 
-const savedList = (key: 'class-earlier' | 'class-names'): string[] => loadValue(key, isStringArray) ?? [];
+const savedEarlier = (): string[] => loadValue('class-earlier', isStringArray) ?? [];
 
 /** A hash that changes whenever the code or a lesson changes. It invalidates saved replay results. */
 const SITE_VERSION = sha256Hex(import.meta.url + document.getElementById('site-index')?.textContent);
@@ -48,7 +49,7 @@ class Roster {
 	/** The class settings that are encoded in the class link. */
 	plan = $state.raw<ClassPlan>(readPlan(loadValue('class', isText) ?? '') ?? NO_CLASS);
 	/** The class links of homework that has ended or been replaced, newest first. */
-	private ended = $state.raw<readonly string[]>(liveClass ? [] : savedList('class-earlier'));
+	private ended = $state.raw<readonly string[]>(liveClass ? [] : savedEarlier());
 	/** All homework that the teacher has set for this class, newest first. */
 	readonly homework: readonly Assignment[] = $derived(
 		[assignmentOf(this.plan) ?? [], earlierHomework(this.ended, this.plan)].flat()
@@ -56,8 +57,8 @@ class Roster {
 	/** Key of the earlier homework whose marks the table shows, '' for the newest homework, or `NO_HOMEWORK`. */
 	viewed = $state('');
 
-	/** The names of the learners expected in the class. */
-	readonly names = $derived(this.table.names);
+	/** The learners who are expected in the class. */
+	readonly listed = $derived(this.table.listed);
 	/** True once the saved table has been loaded. */
 	isRestored = $state(false);
 	/** True while the browser's storage lacks a part of the table, or the names. */
@@ -115,10 +116,11 @@ class Roster {
 		if (links.join() !== this.ended.join()) this.ended = links;
 	}
 
-	setNames(names: readonly string[]): void {
-		if (liveClass) return this.put([{ key: 'names', names }]);
-		this.shared.put([{ key: 'names', names }]);
-		saveValue('class-names', names);
+	setListed(listed: readonly Listed[]): void {
+		const stored = storedRoster(listed);
+		if (liveClass) return this.put([{ key: 'names', ...stored }]);
+		this.shared.put([{ key: 'names', ...stored }]);
+		saveRoster(storage, stored);
 		this.checkStorage();
 	}
 
@@ -235,12 +237,12 @@ class Roster {
 	}
 
 	private checkStorage(): void {
-		this.hasStorageError = this.unsaved.size > 0 || storage.unsavedKeys().includes('class-names');
+		this.hasStorageError = this.unsaved.size > 0 || storage.unsavedKeys().includes(ROSTER_KEY);
 	}
 
 	private async loadSaved(): Promise<void> {
 		this.stored = await this.store.load().catch(() => []);
-		const names = liveClass ? [] : [{ key: 'names', names: savedList('class-names') }];
+		const names = liveClass ? [] : [{ key: 'names', ...loadRoster(storage) }];
 		this.shared.put([...withoutReplays(this.stored), ...names]);
 		this.isRestored = true;
 	}
@@ -265,8 +267,8 @@ class Roster {
 		if (upgradedAs === undefined || storage.read(flag)) return;
 		const all = [
 			...withoutReplays(await new TableStore().load().catch(() => [])),
-			{ key: 'names', names: savedList('class-names') },
-			{ key: 'earlier', earlier: savedList('class-earlier') }
+			{ key: 'names', ...loadRoster(storage) },
+			{ key: 'earlier', earlier: savedEarlier() }
 		];
 		const missing = entriesOfClass(all, results!, seats, upgradedAs).filter(({ key }) => !this.shared.has(key));
 		if (missing.length > 0) this.put(missing);

@@ -25,6 +25,13 @@ export const markTexts = {
 			`${sender} handed in a file with the name "${name}". Is that the same person? The name doesn't affect the points.`,
 		namesake: (name: string): string =>
 			`Another row (${name}) has the same name or student number. Is that the same person? If so, merge the rows on the class page.`,
+		typedName: (name: string): string => `This learner entered the name "${name}", with the roster's student number.`,
+		numberOnly: (name: string): string =>
+			`Somebody entered this student number with the name "${name}". Is that the same person?`,
+		otherNumber: (number: string): string =>
+			`This learner entered the student number ${number}, but the roster has another one. Is that the same person?`,
+		listedTwice:
+			"The roster has this name more than once, and the learner hasn't entered one of those student numbers. Ask who it is.",
 		overlap: (title: string, name: string): string =>
 			`Another row (${name}) has the same name in its file, and some of the same keystrokes in "${title}". Is it one person, a mix-up on a shared computer, or a copy? Both rows keep their points until you decide.`,
 		edited: "The file was changed after it was saved: its checksum doesn't match.",

@@ -22,6 +22,10 @@ export const markTexts: MarkTexts = {
 		missing: '提交的内容里没有可识别的进度文件，需要学员重交。',
 		otherName: (sender, name) => `“${sender}”交的文件署名为“${name}”，需要核实是否为同一人。署名不一致不影响得分。`,
 		namesake: (name) => `与表中另一名学员（${name}）的姓名或学号相同。如果是同一人，可以在班级页面合并。`,
+		typedName: (name) => `学员填写的姓名是“${name}”，学号与名单一致。`,
+		numberOnly: (name) => `有人用这个学号填写了姓名“${name}”，需要核实是否为同一人。`,
+		otherNumber: (number) => `学员填写的学号是 ${number}，与名单上的不同，需要核实是否为同一人。`,
+		listedTwice: '名单上有同名学员，而这名学员没有填写其中任何一人的学号，需要核实是哪一位。',
 		overlap: (title, name) =>
 			`与另一名学员（${name}）的文件署名相同，“${title}”的按键记录也部分雷同。可能是同一人、共用电脑时弄混，也可能是抄袭。核实之前，双方都照常计分。`,
 		edited: '校验码不符，文件保存后被改动过。',
