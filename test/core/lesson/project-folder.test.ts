@@ -176,6 +176,14 @@ it.each(['a,b c', 'sunshine', 'correct horse', 'p@ss:wo*rd', '8642', "it's-me", 
 	}
 );
 
+it("lists the values of what's left out, but not the keys that the script creates itself", () => {
+	const { hidden } = folderWith({ 'up.sh': "export PW=Other4711x\nsed -i 's/a/b/' file\n" }, [
+		'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=a -keyout a.key -out a.crt',
+		'docker secret create key a.key && docker service create -d --secret key nginx'
+	]);
+	expect(hidden.map(({ value }) => value)).toEqual(['Other4711x']);
+});
+
 it('hides a value before it shortens or quotes the text around it', () => {
 	const password = "Xk82{mQ7:v'Lp3";
 	const { files } = folderWith({ '.env': `PASSWORD="${password}"\n`, [`old ${password}/a.env`]: 'TZ=UTC\n' }, [

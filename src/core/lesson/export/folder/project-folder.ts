@@ -41,7 +41,7 @@ export function projectFolder(
 	// If the learner is watching a failed test, cut the test's commands off the end of the recording.
 	const recording = whole.inputs.some((input) => isMark(input, 'copy')) ? upToMark(whole, 'copy') : whole;
 	const { cluster } = recording;
-	const { files, lines, credentials, unchecked, hasComments, ...facts } = setupOf(
+	const { files, lines, credentials, unchecked, uncheckedTexts, hasComments, ...facts } = setupOf(
 		recording,
 		create({ ...recording, inputs: [], end: 0 }),
 		words,
@@ -128,8 +128,8 @@ ${ending.join('\n')}
 	];
 	const renumbered = (text: string): string => text.replace(/(?<=__)PASSWORD_\d+(?=__|_ESCAPED__)/g, renumber);
 	// The values of what's left out are listed too, because the learner may still tick it.
-	const hidden = credentials.all.filter(({ name, source, isNeeded }) =>
-		placeOf(name) ? !remembered.includes(name) : isNeeded && !source
+	const hidden = credentials.all.filter(({ name, source }) =>
+		placeOf(name) ? !remembered.includes(name) : !source && uncheckedTexts.some((text) => text.includes(`__${name}_`))
 	);
 	return {
 		files: folder.map((file) => ({ ...file, path: renumbered(file.path), text: renumbered(file.text) })),

@@ -48,6 +48,8 @@ export interface Unchecked {
 
 interface Setup extends Pick<ReadmeFacts, 'leftOut' | 'unused' | 'privateFiles' | 'missing'> {
 	unchecked: Unchecked[];
+	/** The redacted texts of the unchecked files and commands. */
+	uncheckedTexts: string[];
 	/** True if the learner has written comments that we can't check. */
 	hasComments: boolean;
 	files: FolderFile[];
@@ -135,11 +137,13 @@ export function setupOf(
 	const unused = { files: [] as string[], secrets: secrets.map(hide) };
 	const unchecked = new Map<string, Unchecked>();
 	const missing = { files: [] as string[], commands: 0 };
+	const uncheckedTexts: string[] = [];
 	let hasComments = false;
 	/** Notes what we can't check of an action, and returns true if the action goes into the folder. */
 	const goesIn = (action: Action, id: string, place: () => string): boolean => {
 		hasComments ||= sourcesOf(action).some((one) => credentials.hasComments(one));
 		if (isChecked(action)) return true;
+		uncheckedTexts.push(...sourcesOf(action).map((one) => generalize(one, '')));
 		unchecked.set(id, { id, place: place() });
 		return included.includes(id);
 	};
@@ -220,6 +224,7 @@ export function setupOf(
 		leftOut: [...leftOut],
 		unused,
 		unchecked: [...unchecked.values()],
+		uncheckedTexts,
 		missing,
 		hasComments,
 		privateFiles: [...privateFiles],
