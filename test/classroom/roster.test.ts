@@ -169,6 +169,7 @@ it.each<[string, string, string[]]>([
 	],
 	['one column below a title', '```\nExported: 2027-01-04\nPupil\nJosé Lima\nBen Müller\n```', BOTH],
 	['one column below a phrase', 'Weekly report\nPupil\nJosé Lima\nBen Müller', BOTH],
+	['a remark about the first learner', 'Cleo Park\tlate\nJosé Lima\t\nBen Müller\t', ['Cleo Park', ...BOTH]],
 	['middle initials', 'Given,MI,Family,ID\nJosé,A,Lima,0042\nBen,,Müller,0107', NUMBERED],
 	[
 		'points, and a remark among them',

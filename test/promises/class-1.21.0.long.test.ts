@@ -25,6 +25,18 @@ it("the class's file has a row for everybody, with `Status` and `Late`", async (
 	expect(await gradedRows(copyClass(fixture('class-6')))).toMatchObject(class6.marks);
 });
 
+it("the class's file takes a roster with student numbers, and `swarmlab grade` goes by them", async () => {
+	const file = new ClassFile(copyClass(fixture('class-6')));
+	file.putEntry({ key: 'names', names: ['Learner Alpha', 'Learner Z'], numbers: ['S0001', '0026'] });
+	file.close();
+	const rows = await gradedRows(file.path);
+	const { points, status } = class6.marks[0]!;
+	expect(rows.filter(({ name }) => /^Learner [AZ]/.test(String(name)))).toMatchObject([
+		{ name: 'Learner Alpha', number: 'S0001', points, status },
+		{ name: 'Learner Z', number: "'0026", points: 0, status: 'Missing' }
+	]);
+});
+
 it("the class's file has both rounds of a vote, and who has unsent work", () => {
 	const works = [...new ClassFile(copyClass(fixture('class-6'))).seats.values()].map(({ work }) => work);
 	expect(works.flatMap(({ name, unsent }) => (unsent ? name : []))).toEqual(class6.unsent);

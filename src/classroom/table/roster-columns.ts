@@ -110,11 +110,10 @@ function standsOut(row: readonly string[], body: Rows): boolean {
 		row.some((cell, column) => {
 			const cells = cellsOf(body, column);
 			if (columns.includes(column) || cell === '' || cells.includes(cell)) return false;
-			// A word above a column that's empty, has only letters such as A and B, or always says the same.
-			return (
-				body.length > 1 &&
-				(cells.every(({ length }) => length < 2 && cell.length > 1) || (cells.length > 2 && new Set(cells).size === 1))
-			);
+			// A single word above an empty column can also be a remark about the first learner.
+			if (cells.length === 0) return filledIn(row) > columns.length + 1;
+			const isLetters = cell.length > 1 && cells.every(({ length }) => length === 1);
+			return cells.length > 1 && (isLetters || (cells.length > 2 && new Set(cells).size === 1));
 		}) ||
 		breaksOrder(own, names)
 	);

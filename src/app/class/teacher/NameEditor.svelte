@@ -37,7 +37,7 @@
 	let t = $derived(texts().names);
 	let text = $state(untrack(() => rosterText(listed)));
 	/** What the teacher has said about the text's layout. */
-	let chosen: Partial<Layout> = untrack(() => (listed.length > 0 ? WRITTEN : {}));
+	let chosen: Partial<Layout> = untrack(() => (listed.length > 0 ? { ...WRITTEN } : {}));
 	let list = $state.raw<NameList | undefined>();
 	let problem = $state<ListProblem | undefined>();
 	let remarks = $derived.by(() => {
@@ -62,6 +62,7 @@
 		// A correction keeps the layout, so that it can't turn the first learner into a heading. Another roster has its own.
 		const isCorrection = now.filter((line) => !lines.has(line)).length <= Math.max(1, now.length / 2) && lines.size > 1;
 		if (!isCorrection || typed.trim() === '') chosen = {};
+		else if (now.length > lines.size && !lines.has(now[0]!)) delete chosen.hasHeading;
 		text = typed;
 		read();
 	}
