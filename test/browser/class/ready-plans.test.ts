@@ -74,7 +74,8 @@ it('a clicker walks through a plan on the projector, which gives nothing away an
 	expect(Math.min(...sizes), 'the smallest label, in px').toBeGreaterThan(21);
 	await page.locator('main h1').click();
 	await clickUntil(page, '[data-phase=second]:not(:has(li.right))');
-	await click('ArrowRight', '[data-phase=run]:has-text("power off wrk2")');
+	await clickUntil(page, '[data-phase=run]');
+	await page.waitForSelector('[data-phase=run]:has-text("power off wrk2")');
 	await clickUntil(page, 'li.right');
 	expect(await axe(page)).toEqual([]);
 	await page.reload();
@@ -93,6 +94,11 @@ it('a clicker walks through a plan on the projector, which gives nothing away an
 	expect(await page.locator('.xterm-rows').evaluate((rows) => getComputedStyle(rows).fontSize)).toBe('20px');
 	await click('PageDown', '[data-watch=question]');
 	await click('Home', '.address:has-text("ready=90-minutes")');
+	await page.evaluate(
+		() => (location.hash = '#/class/projector/plan=how-it-works&part=swarm-mesh&slide=answers.who.predict&click=1')
+	);
+	await page.waitForSelector('li.right:has-text("web.1")');
+	await site.picture(page, 'ready-plans/pointed-answer');
 	expect(await stored()).toEqual(before);
 });
 
