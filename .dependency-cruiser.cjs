@@ -37,6 +37,7 @@ const CORE = {
 	redaction: ['sim', 'formats', 'images', 'programs', 'view'],
 	lesson: ['redaction', 'locale', 'sim', 'formats', 'shell', 'linux', 'world', 'api', 'view', 'era', 'docker'],
 	grading: ['sim', 'formats', 'world', 'lesson'],
+	cleaning: ['sim', 'formats', 'shell', 'view', 'world', 'redaction', 'lesson', 'grading'],
 	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'lesson']
 };
 const coreRules = Object.entries(CORE).map(([folder, allowed]) => ({

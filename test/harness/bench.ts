@@ -12,6 +12,7 @@ import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
 import { answersTable, answerTimes } from './bench/answers.ts';
 import { classStartCost } from './bench/class-start.ts';
+import { cleaningCost } from './bench/cleaning.ts';
 import { diagramCosts, REPLICAS_SCENES, replicasFrameRates, type DiagramCost } from './bench/diagrams.ts';
 import { essayCost, type EssayCost } from './bench/essay.ts';
 import type * as InNode from './bench/in-node.ts';
@@ -36,6 +37,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'past', text: 'only measure looking back and branches, in a busy hour' },
 	{ name: 'drill', text: 'only measure a fire drill' },
 	{ name: 'class', text: 'only measure how soon "swarmlab class" serves its first page' },
+	{ name: 'cleaning', text: "only measure replacing a learner's passwords, compared with a replay" },
 	{ name: 'diagrams', text: 'only measure the diagrams: App and Rollout, busy and at rest' },
 	{ name: 'replicas', text: 'only measure the frame rate of Replicas during an update, with 3 and 32 machines' },
 	{ name: 'moments', text: 'only measure a step between two moments, compared with an undo' },
@@ -107,8 +109,10 @@ async function bench(argv: readonly string[]): Promise<void> {
 		);
 		return;
 	}
-	if (options.has('drill') || options.has('class')) {
-		const figures = await (options.has('drill') ? drillFigures() : classFigures());
+	if (options.has('drill') || options.has('class') || options.has('cleaning')) {
+		const figures = options.has('cleaning')
+			? cleaningFigures()
+			: await (options.has('drill') ? drillFigures() : classFigures());
 		process.stdout.write(
 			`${options.has('json') ? JSON.stringify({ figures }, undefined, '\t') : figureLines(figures)}\n`
 		);
@@ -484,6 +488,18 @@ async function classFigures(): Promise<Figure[]> {
 		{ what: 'start a class and serve a page, on all processors', value: built, unit: 's' },
 		{ what: 'the same, compared with parsing the course first', value: ratio, unit: '×', ...atMost(0.1, ratio) }
 	];
+}
+
+function cleaningFigures(): Figure[] {
+	return ['first-swarm', 'ship-secrets', 'live-project'].flatMap((id) => {
+		const { replay, plainLink, link, handIn } = cleaningCost(id);
+		return [
+			{ what: `replay ${id}`, value: replay, unit: 's' },
+			{ what: 'clean it for a link, without a password, compared with that', value: plainLink / replay, unit: '×' },
+			{ what: 'the same, with a password', value: link / replay, unit: '×' },
+			{ what: 'the same, for a hand-in', value: handIn / replay, unit: '×' }
+		];
+	});
 }
 
 function pastFigures({ commands, look, branch, memory, link }: TimeMachineCost): Figure[] {

@@ -152,7 +152,7 @@ class Session {
 		let until: Continuation | undefined;
 		for (;;) {
 			const prompt = yield* expandPrompt(shell, shell.variables.get(until ? 'PS2' : 'PS1') ?? '', this.commandNumber);
-			const result = yield* this.readLine(prompt);
+			const result = yield* this.readLine(prompt, until !== undefined);
 			if (result.kind === 'interrupt') {
 				shell.lastStatus = 130;
 				return '';
@@ -178,11 +178,12 @@ class Session {
 		}
 	}
 
-	private *readLine(prompt: string): Process<LineResult> {
+	private *readLine(prompt: string, isContinued: boolean): Process<LineResult> {
 		const { shell } = this;
 		const source: LineSource = {
 			history: this.history.lines,
-			complete: (line, cursor) => complete(shell, line, cursor)
+			complete: (line, cursor) => complete(shell, line, cursor),
+			isContinued
 		};
 		this.tty.isAtPrompt = shell.isTraced;
 		try {

@@ -6,6 +6,7 @@ import type { Observer } from './observer.ts';
 import { QueueItem, EventQueue } from './queue.ts';
 import { createRng, type Rng } from './rng.ts';
 import { Scope } from './scope.ts';
+import type { TypingObserver } from './typing-observer.ts';
 import { Trace } from './trace.ts';
 
 /** A handle for a callback that is scheduled at a virtual time. */
@@ -29,6 +30,7 @@ export class Sim {
 	readonly budget: Budget;
 	readonly notes = new Notes();
 	observer: Observer | undefined;
+	typingObserver: TypingObserver | undefined;
 	/** True if the caller can load lazy modules on demand. If false, a missing module is a bug. */
 	canWait = false;
 	/** The number of queue items that have run so far. */

@@ -55,6 +55,7 @@ class Editor {
 
 	*run(): Process<number> {
 		this.open();
+		this.report();
 		yield* this.screen.open();
 		try {
 			for (;;) {
@@ -64,11 +65,27 @@ class Editor {
 				this.status = '';
 				if (isKey(key, 'ctrl-x')) {
 					if (yield* this.confirmExit()) return 0;
-				} else yield* this.press(key);
+				} else {
+					yield* this.press(key);
+					this.report(key);
+				}
 			}
 		} finally {
 			yield* this.screen.close();
 		}
+	}
+
+	private report(key?: Key): void {
+		const observer = this.sys.machine.sim.typingObserver;
+		if (!observer) return;
+		const { lines, row, column } = this.buffer;
+		observer.edited(this, {
+			purpose: { kind: 'file', path: joinPath(this.sys.cwd, this.name) },
+			text: lines.join('\n'),
+			cursor: lines.slice(0, row).reduce((sum, line) => sum + line.length + 1, column),
+			typed: key && key.kind !== 'key' ? key.text : '',
+			key: key?.kind === 'key' ? key.name : ''
+		});
 	}
 
 	private open(): void {
@@ -186,6 +203,8 @@ class Editor {
 		}
 		this.name = name;
 		this.buffer.isChanged = false;
+		this.report();
+		this.sys.machine.sim.typingObserver?.entered(this);
 		this.status = `Wrote ${linesIn(this.buffer)}`;
 		return true;
 	}

@@ -21,6 +21,8 @@ export interface LineSource {
 	/** Previously entered lines, oldest first. */
 	history: readonly string[];
 	complete: (line: string, cursor: number) => Process<Completion>;
+	/** True if the line continues the command of the previous one. */
+	isContinued?: boolean;
 }
 
 /** Like readline, ask for confirmation before listing more than this many completions. */
@@ -79,7 +81,9 @@ export class LineEditor {
 		try {
 			for (;;) {
 				for (let key; (key = this.decoder.next());) {
+					const { place } = this;
 					yield* this.handle(key);
+					this.report(key, this.place !== place);
 					if (this.result) return this.result;
 				}
 				const typed = yield* this.tty.reader.read();
@@ -114,6 +118,30 @@ export class LineEditor {
 		}
 		this.lastKey = '';
 		this.refresh();
+	}
+
+	private report(key: Key, isRecalled: boolean): void {
+		const { tty, text, cursor, search } = this;
+		const { observer } = tty;
+		if (!observer) return;
+		const pressed = key.kind === 'key' ? { typed: '', key: key.name } : { typed: key.text, key: '' };
+		if (search)
+			observer.edited(search, {
+				...pressed,
+				purpose: { kind: 'search' },
+				text: search.query,
+				cursor: search.query.length
+			});
+		const purpose = { kind: 'command', terminal: tty, isContinued: this.source.isContinued ?? false } as const;
+		observer.edited(this, {
+			...(search ? { typed: '', key: '' } : pressed),
+			purpose,
+			text,
+			cursor,
+			isRecalled,
+			search
+		});
+		if (this.result?.kind === 'line') observer.entered(this);
 	}
 
 	private refresh(): void {

@@ -2,6 +2,7 @@ import { park, Signal, WaitQueue, work, type Process, type ProcGroup, type Signa
 import type { Scope } from '../../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../../sim/stream.ts';
 import type { TerminalControl } from '../../sim/sys.ts';
+import type { TypingObserver } from '../../sim/typing-observer.ts';
 import { joinBytes } from '../../sim/utf8.ts';
 import { Announcer } from './announcer.ts';
 import { cellWidth, graphemes, visibleEcho } from './graphemes.ts';
@@ -16,9 +17,11 @@ export interface TtyMode {
 	signals: boolean;
 	/** True if \n is output as \r\n (OPOST, ONLCR). */
 	outputNewline: boolean;
+	/** True while a program is asking for a password. That's no flag of termios: line editors turn the echo off, too. */
+	isSecret: boolean;
 }
 
-const COOKED: TtyMode = { canonical: true, echo: true, signals: true, outputNewline: true };
+const COOKED: TtyMode = { canonical: true, echo: true, signals: true, outputNewline: true, isSecret: false };
 
 /**
  * Maximum output per virtual millisecond. The limit gives the page time to render a flood of output, and the user time
@@ -130,7 +133,7 @@ export class Tty implements TerminalControl {
 	}
 
 	setNoEcho(): () => void {
-		return this.setMode({ echo: false });
+		return this.setMode({ echo: false, isSecret: true });
 	}
 
 	/** Changes mode flags, and returns a function that restores the previous mode. */
@@ -138,9 +141,7 @@ export class Tty implements TerminalControl {
 		const before = this.mode;
 		this.mode = { ...before, ...change };
 		if (before.canonical && !this.mode.canonical && this.line !== '') {
-			const typed = this.line;
-			this.line = '';
-			this.makeReadable(typed);
+			this.endLine(this.line);
 		}
 		if (!before.canonical && this.mode.canonical) this.reprocessInput();
 		let restored = false;
@@ -173,6 +174,7 @@ export class Tty implements TerminalControl {
 	private reprocessInput(): void {
 		const typed = this.readable.join('');
 		this.readable = [];
+		this.observer?.read(this, typed, { canonical: false, isSecret: false });
 		this.typeAhead(typed);
 	}
 
@@ -190,19 +192,15 @@ export class Tty implements TerminalControl {
 			case '\n':
 			case '\r\n':
 				if (echo) this.show('\n');
-				this.makeReadable(this.line + '\n');
-				this.line = '';
-				return;
+				return this.endLine(this.line + '\n');
 			case '\x04':
-				this.makeReadable(this.line === '' ? undefined : this.line);
-				this.line = '';
-				return;
+				return this.endLine(this.line === '' ? undefined : this.line);
 			case '\x7f':
 			case '\b':
 				return this.erase(1);
 			case '\x17': {
 				const kept = this.line.replace(/(?<!\S)\S+\s*$/, '');
-				return this.erase(graphemes(this.line).length - graphemes(kept).length);
+				return this.erase(graphemes(this.line).length - graphemes(kept).length, 'ctrl-w');
 			}
 			case '\x15':
 				return this.erase(graphemes(this.line).length);
@@ -210,11 +208,18 @@ export class Tty implements TerminalControl {
 				return;
 			default:
 				this.line += character;
+				this.report(character, '');
 				if (echo) this.show(echoOf(character));
 		}
 	}
 
-	private erase(count: number): void {
+	private endLine(text: string | undefined): void {
+		this.observer?.entered(this);
+		this.line = '';
+		this.makeReadable(text);
+	}
+
+	private erase(count: number, key = 'backspace'): void {
 		const characters = graphemes(this.line);
 		for (let i = 0; i < count; i++) {
 			const last = characters.pop();
@@ -222,12 +227,29 @@ export class Tty implements TerminalControl {
 			if (this.mode.echo) this.show('\b \b'.repeat(cellWidth(visibleEcho(last))));
 		}
 		this.line = characters.join('');
+		this.report('', key);
+	}
+
+	get observer(): TypingObserver | undefined {
+		return this.scope.sim.typingObserver;
+	}
+
+	private report(typed: string, key: string): void {
+		const { line: text, mode } = this;
+		this.observer?.edited(this, {
+			purpose: { kind: 'line', isSecret: mode.isSecret },
+			text,
+			cursor: text.length,
+			typed,
+			key
+		});
 	}
 
 	/** Discards pending input and output, then signals the foreground job, like Linux's n_tty without NOFLSH. */
 	private interrupt(signal: SignalName, echo: string): void {
 		this.line = '';
 		this.readable = [];
+		this.report('', 'ctrl-c');
 		this.outgoing = '';
 		this.drained.notifyAll();
 		if (this.mode.echo) this.show(echo);
@@ -258,12 +280,9 @@ export class Tty implements TerminalControl {
 	}
 
 	private take(): string | undefined {
-		if (!this.mode.canonical) {
-			const text = this.readable.join('');
-			this.readable = [];
-			return text;
-		}
-		return this.readable.shift();
+		const text = this.mode.canonical ? this.readable.shift() : this.readable.splice(0).join('');
+		this.observer?.read(this, text ?? '', this.mode);
+		return text;
 	}
 
 	private *write(text: string): Process<void> {
