@@ -33,4 +33,4 @@ export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inpu
 export const MISSING_UP_TO_0_3_0: readonly string[] = ['nosuch*', 'hypriot/*', 'nigelpoulton/*'];
 
 /** Swarmlab's version. It has to equal `version` in package.json. */
-export const SWARMLAB_VERSION = '1.22.0';
+export const SWARMLAB_VERSION = '1.23.0';
