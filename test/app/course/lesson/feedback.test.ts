@@ -4,8 +4,10 @@ import { issueFor, MAX_URL_LENGTH } from '../../../../src/app/course/lesson/feed
 import { withoutValues } from '../../../../src/app/course/lesson/feedback/without-values.ts';
 import { parseLesson } from '../../../../src/core/lesson/parse/parse.ts';
 import { ClusterView } from '../../../../src/core/view/cluster.ts';
+import { code } from '../../../../src/core/view/text/code.ts';
 import type { InputAction } from '../../../../src/core/world/recording.ts';
 import { feedback as en } from '../../../../src/languages/en/feedback.ts';
+import { quote } from '../../../../src/languages/narration/problem-text.ts';
 import { feedback as zh } from '../../../../src/languages/zh-CN/feedback.ts';
 import { IS_FULL } from '../../../tiers.ts';
 import { PASSWORDS, PLACES } from '../../cluster/pictures/spellings.ts';
@@ -56,6 +58,18 @@ describe('what the page said', () => {
 		);
 		console.log(`${places.length} places, ${PASSWORDS.length} passwords`);
 		expect(leaks).toEqual([]);
+	});
+
+	it('has no part of a password wherever a message has shortened its command', () => {
+		for (let padding = 0; padding < 150; padding++) {
+			const options = `--name web -e DB_PASSWORD=Xk82mQ7vLp3Zr9w --constraint node.role==${'w'.repeat(padding % 40)}`;
+			const line = `docker service create ${'-d '.repeat(padding / 3)}${options} nginx`;
+			for (const format of [quote, code]) {
+				const said = shown(`This began with ${format(line).slice(1, -1)}.`, [line]);
+				expect(said).toMatch(/^This began with docker service create/);
+				expect(said).not.toMatch(/=X|Xk|82m|Q7v|Lp3|Zr9|9w/);
+			}
+		}
 	});
 
 	it("hides a password that's also a word of the lesson", () => {

@@ -1,12 +1,22 @@
 import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
+import { code } from '../../../../core/view/text/code.ts';
 import { withWholeFiles } from '../../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../../core/world/recording.ts';
+import { quote } from '../../../../languages/narration/problem-text.ts';
 import { MASK, Mask } from '../../../cluster/pictures/mask/mask.ts';
 import type { Sources } from '../../../cluster/pictures/mask/sources.ts';
 import { ValueFinder } from '../../../cluster/pictures/mask/value-finder.ts';
 
 /** Matches what separates values in commands, files and addresses. */
 const SEPARATOR = /[\s\p{Cc}"'=:,;/&?()[\]{}]+/u;
+/** Matches the words on both sides of an ellipsis. */
+const BESIDE_CUT =
+	/(?<![^\s\p{Cc}"'=:,;/&?()[\]{}…])(?:(?<=… ?)[^\s\p{Cc}"'=:,;/&?()[\]{}…]+|[^\s\p{Cc}"'=:,;/&?()[\]{}…]+(?= ?…))/gu;
+/** The ways in which messages show a command, without the backticks around it. */
+const FORMATS = [
+	(line: string): string => line,
+	...[quote, code].map((format) => (line: string) => format(line).slice(1, -1))
+];
 
 /**
  * Hides the learner's values in a text from the page. Commands and services follow the rule for pictures. A message can
@@ -25,18 +35,19 @@ export function withoutValues(
 		.toLowerCase();
 	const isKnown = (word: string): boolean => known.includes(word.toLowerCase());
 	const entered = new Set([...sources.commands, ...enteredTexts(recording)].flatMap((one) => one.split(SEPARATOR)));
-	// A message can shorten a long command in the middle of a value.
-	const beginnings = text
-		.split(SEPARATOR)
-		.flatMap((word) => /^(.+)…/.exec(word)?.[1] ?? [])
-		.filter((start) => [...entered].some((word) => word.startsWith(start)));
-	const values = [...entered, ...beginnings].filter((word) => !isKnown(word)).map((value) => ({ value, label: '' }));
+	// Docker's tables cut long cells short, and so can a message that quotes something other than a command.
+	const fragments = [...text.matchAll(BESIDE_CUT)]
+		.map(([fragment]) => fragment)
+		.filter((fragment) => [...entered].some((word) => word.includes(fragment) && !isKnown(word)));
+	const values = [...entered, ...fragments].filter((word) => !isKnown(word)).map((value) => ({ value, label: '' }));
 	const kept = new Set(text.match(/[\p{L}\p{N}]+/gu)?.filter(isKnown));
-	// Whole commands come first, because only the shell's syntax says where their values begin and end.
+	// Whole commands come first, because only the shell's syntax says where their values begin and end. The page has quoted
+	// and perhaps shortened them, so each is hidden in full, and then formatted again in the same way.
 	const withCommands = sources.commands
 		.filter((line) => /\S\s+\S/.test(line))
 		.sort((a, b) => b.length - a.length)
-		.reduce((result, line) => result.replaceAll(line, () => mask.command(line)), text);
+		.flatMap((line) => FORMATS.map((format) => [format(line), format(mask.command(line))] as const))
+		.reduce((result, [shown, hidden]) => result.replaceAll(shown, () => hidden), text);
 	return mask.quoted(new ValueFinder(values, kept).replace(withCommands, () => MASK));
 }
 
