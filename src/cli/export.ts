@@ -14,8 +14,9 @@ import { UsageError } from './usage-error.ts';
 import { solutionRecording } from './export/solution.ts';
 import { findLessons, readLesson } from '../site/find-lessons.ts';
 import { htmlToText } from './lessons/lint.ts';
-import { loadRecording } from './lessons/record.ts';
+import { isRecording, loadRecording } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
+import { KEEP_PASSWORDS, withoutPasswords } from './without-passwords.ts';
 
 export const EXPORT_OPTIONS: readonly OptionRow[] = [
 	{
@@ -23,7 +24,8 @@ export const EXPORT_OPTIONS: readonly OptionRow[] = [
 		value: 'FORMAT',
 		text: 'sh: a script for real machines (default); md: commands and output as Markdown; cast: a recording for asciinema'
 	},
-	{ name: 'out', value: 'FILE', text: 'write to this file instead of standard output' }
+	{ name: 'out', value: 'FILE', text: 'write to this file instead of standard output' },
+	KEEP_PASSWORDS
 ];
 
 /**
@@ -38,7 +40,7 @@ export function exportLesson(argv: readonly string[]): number {
 	const out = options.text('out', '');
 	const format = options.text('as', /\.(md|cast)$/.exec(out)?.[1] ?? 'sh');
 	if (!isForm(format)) throw new UsageError(`${format} isn't a format. Use ${EXPORT_FORMATS.join(', ')}`);
-	const { recording, titles } = loadSession(source, format);
+	const { recording, titles } = loadSession(source, format, options.has(KEEP_PASSWORDS.name));
 	if (format === 'sh' && recording.cluster.classic)
 		throw new InputError(
 			"a script for real machines isn't possible: standalone Swarm needs programs that nobody offers any more"
@@ -59,7 +61,11 @@ function isForm(format: string): format is ExportFormat {
  * Loads the session to export. If `source` is a lesson, records a run of its solution.
  * @throws InputError
  */
-function loadSession(source: string, format: ExportFormat): { recording: Recording; titles: Titles } {
+function loadSession(
+	source: string,
+	format: ExportFormat,
+	keepsPasswords: boolean
+): { recording: Recording; titles: Titles } {
 	try {
 		if (!existsSync(source) || !statSync(source).isFile()) {
 			const lesson = loadLesson(source);
@@ -72,8 +78,11 @@ function loadSession(source: string, format: ExportFormat): { recording: Recordi
 			process.stderr.write(`${source} has several branches. This is the one that was in view when it was saved.\n`);
 		const title = basename(source).replace(/\.\w+$/, '');
 		const folder = `lessons/${recording.lesson}`;
-		if (recording.lesson === '' || !existsSync(folder)) return { recording, titles: { title, summary: '', steps: {} } };
-		return { recording, titles: titlesOf(loadLesson(folder), htmlToText) };
+		const lesson = recording.lesson !== '' && existsSync(folder) ? loadLesson(folder) : undefined;
+		return {
+			recording: keepsPasswords || !isRecording(text) ? recording : withoutPasswords(source, recording, lesson),
+			titles: lesson ? titlesOf(lesson, htmlToText) : { title, summary: '', steps: {} }
+		};
 	} catch (error) {
 		if (!(error instanceof LessonError)) throw error;
 		throw new InputError(error.message);
@@ -82,7 +91,7 @@ function loadSession(source: string, format: ExportFormat): { recording: Recordi
 
 /** True if `text` is a recording with several branches. `text` must be a valid recording or script. */
 const hasBranches = (text: string): boolean =>
-	text.trimStart().startsWith('{') && (JSON.parse(text) as { version: number }).version === BRANCHED_VERSION;
+	isRecording(text) && (JSON.parse(text) as { version: number }).version === BRANCHED_VERSION;
 
 /** @throws InputError, LessonError */
 function loadLesson(folder: string): Lesson {

@@ -4,6 +4,7 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
+import { KEEP_PASSWORDS } from './without-passwords.ts';
 import { languageOfName, LESSON_FILE, skippedFiles } from '../site/find-lessons.ts';
 import { addCurious } from './lessons/curious/curious-learner.ts';
 import { testMutants } from './lessons/mutants/test-mutants.ts';
@@ -62,6 +63,7 @@ export const LESSON_OPTIONS: readonly OptionRow[] = [
 	},
 	{ name: 'language', value: 'TAG', text: 'new, translate: the language you write in, such as de or pt-BR' },
 	{ name: 'port', value: 'N', text: 'preview: port of the page (default 5173)' },
+	{ ...KEEP_PASSWORDS, text: `record: ${KEEP_PASSWORDS.text}` },
 	...REAL_OPTIONS
 ];
 
@@ -83,7 +85,7 @@ export async function lesson(argv: readonly string[]): Promise<number> {
 				lessonFromPost(one(words, 'from POST.md --out DIR'), options.text('out', ''), options.count('seeds', SEEDS))
 			);
 		case 'record':
-			return printResult(() => recordLesson(one(words, 'record FILE')));
+			return printResult(() => recordLesson(one(words, 'record FILE'), options.has(KEEP_PASSWORDS.name)));
 		case 'translate':
 			return printResult(() => startTranslations(one(words, 'translate DIR'), languageIn(options)));
 		case 'preview':

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { Learner } from '../core/cleaning/learner.ts';
 import { swarmlab } from './swarmlab.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swl-export-'));
@@ -61,5 +62,24 @@ test('a file of 1 GB is refused before it is read', async () => {
 		code: 1,
 		stdout: '',
 		stderr: expect.stringMatching(/^.*huge\.json is larger than 50 MB, which is Swarmlab's limit.*\n$/)
+	});
+});
+
+test("a saved recording's passwords are replaced in exports and drafts, unless they're to be kept", async () => {
+	const file = join(folder, 'recording.json');
+	const learner = new Learner().enter('read -s PW').enter('Hunter22');
+	writeFileSync(file, JSON.stringify(learner.recording()));
+	for (const command of [['export'], ['lesson', 'record']]) {
+		const { stdout, stderr } = await swarmlab(...command, file);
+		expect(stdout).toContain('read -s PW');
+		expect(stdout).not.toContain('Hunter22');
+		expect(stderr).toContain('--keep-all');
+	}
+	expect((await swarmlab('export', '--keep-all', file)).stdout).toContain('Hunter22');
+	writeFileSync(file, JSON.stringify(learner.enter('[[ $PW == H* ]]').recording()));
+	expect(await swarmlab('export', file)).toMatchObject({
+		code: 1,
+		stdout: '',
+		stderr: expect.stringContaining('turns out differently')
 	});
 });

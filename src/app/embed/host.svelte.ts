@@ -183,10 +183,12 @@ function seek(app: EmbedState, by: number): Promise<void> {
 }
 
 /** Returns a link that reproduces the current session. */
-async function share({ session, workspace }: EmbedState): Promise<string> {
+async function share({ session, settings, workspace }: EmbedState): Promise<string> {
 	if (!session) throw new Error('swarm-lab: no machines are running');
-	const { linkTo } = await LINK_BUILDER.request();
-	return linkTo(session, await session.call('moment'), { diagram: workspace.focus });
+	const { agreedLink } = await LINK_BUILDER.request();
+	const made = await agreedLink(session, settings.language, { diagram: workspace.focus });
+	if (!made) throw new Error("swarm-lab: the reader doesn't want to share this session");
+	return made.link;
 }
 
 /** Runs the fire drill on the given stack file. */

@@ -1,11 +1,8 @@
-import type { Language } from '../../core/locale/languages.ts';
 import { download } from '../ui/dom/download.ts';
 import { RECORDINGS } from '../work/saving/lazy.ts';
 import { serializeRecording } from '../work/saving/serialize-recording.ts';
 import { readUiState } from '../work/saving/ui-state.ts';
 import { storage } from '../storage/storage.ts';
-import type { Session } from '../simulation/session/session.svelte.ts';
-import { useTool } from '../simulation/worker-client/client.ts';
 import type { AppState } from './app-state.svelte.ts';
 
 export async function saveRecording({ session, settings }: Pick<AppState, 'session' | 'settings'>): Promise<void> {
@@ -30,11 +27,4 @@ export async function saveRecordingOf({ saving, settings, lessonNav, sandboxes }
 export function saveDrillStack(): void {
 	const { name, text } = JSON.parse(storage.read('drill')!) as { name: string; text: string };
 	download(text, name, 'application/yaml');
-}
-
-/** Downloads the session as a Markdown draft of a lesson. */
-export async function saveAsLesson(session: Session | undefined, language: Language): Promise<void> {
-	await session?.started();
-	const recording = await session?.recording();
-	if (recording) download(await useTool('recordedLesson', recording, language), `${language}.md`);
 }

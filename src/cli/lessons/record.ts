@@ -17,13 +17,16 @@ import { InputError } from '../../site/input-error.ts';
 import { playStep } from '../play-script.ts';
 import { readInput } from '../read-input.ts';
 import { formedShape, parseScript } from '../script.ts';
+import { withoutPasswords } from '../without-passwords.ts';
 
 /**
  * Generates the Markdown of a draft lesson from a saved recording or a `swarmlab exec` script.
  * @throws InputError, LessonError
  */
-export function recordLesson(file: string): string {
-	const recording = loadRecording(file);
+export function recordLesson(file: string, keepsPasswords = false): string {
+	const text = readInput(file);
+	const whole = loadRecording(file, text);
+	const recording = keepsPasswords || !isRecording(text) ? whole : withoutPasswords(file, whole);
 	return recordedLesson(recording, new World(recording), textsIn(SOURCE_LANGUAGE).authoring.recorded);
 }
 
@@ -32,8 +35,11 @@ export function recordLesson(file: string): string {
  * @throws InputError, LessonError
  */
 export function loadRecording(file: string, text = readInput(file)): Recording {
-	return text.trimStart().startsWith('{') ? savedRecording(text, file) : scriptRecording(text, file);
+	return isRecording(text) ? savedRecording(text, file) : scriptRecording(text, file);
 }
+
+/** Returns true for a file that the page has saved, and false for a script. */
+export const isRecording = (text: string): boolean => text.trimStart().startsWith('{');
 
 function savedRecording(text: string, file: string): Recording {
 	try {

@@ -206,10 +206,11 @@ export const classTexts = {
 		again: 'Start over',
 		againIn: (title: string): string => `Start over: ${title}`,
 		save: 'Hand in',
+		preparing: 'Getting the file ready…',
 		contains:
-			'This saves a file for you to send. It has everything you typed in these lessons, and your teacher can watch it. Save it before a break, too: Safari can delete your work after seven days without a visit.',
+			'This saves a file for you to send. It has what you typed in these lessons, with placeholders for your passwords, and your teacher can watch it. Save it before a break, too: Safari can delete your work after seven days without a visit.',
 		sends:
-			'Your work is handed in whenever you finish one of these lessons, or choose "Hand in". That sends everything you typed in them to your teacher, who can watch it. You can hand in again later, and your best work in each lesson counts.',
+			'Your work is handed in whenever you finish one of these lessons, or choose "Hand in". That sends what you typed in them to your teacher, who can watch it. Your passwords are replaced first. You can hand in again later, and your best work in each lesson counts.',
 		fromHome: (name: string): string =>
 			`To work from home, take this link with you, and join there as ${name}. Your work here doesn't move with you, so hand it in before you leave.`,
 		homeLink: 'Link for home',

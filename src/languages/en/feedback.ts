@@ -4,7 +4,9 @@ export const feedback = {
 		`This opens a new issue in ${repository} on GitHub, where you need an account. It begins with these details, and you can change them before you submit it.`,
 	details: 'Details for the report',
 	recording:
-		'A recording lets the author replay what you did. It has everything that you typed or pasted, including any passwords, and anybody who can read the issue can download it.',
+		'A recording lets the author replay what you did. It has your commands and files, with placeholders for the passwords that Swarmlab recognises. Anybody who can read the issue can download it.',
+	save: 'Save a recording to attach',
+	saving: 'Looking for your passwords…',
 	saved: (file: string): string => `Saved ${file}. Attach it to the issue.`,
 	notSaved: "The recording couldn't be saved.",
 	open: 'Continue on GitHub',

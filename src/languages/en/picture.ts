@@ -49,9 +49,11 @@ export const picture = {
 		comments: 'Your comments in files and commands'
 	},
 	link: { session: 'Link the picture to this cluster', figure: 'Link the picture to the live figure' },
-	linkHasInput: "The link contains everything that was typed, including passwords. They aren't hidden there.",
+	linkHasInput:
+		"The link has your commands and files. Your passwords are replaced there, but the other hidden values aren't.",
 	noLink: {
 		local: "There's no link to the cluster, because your readers can't reach this site.",
+		passwords: "There's no link to the cluster, because it would need one of your passwords. Share can make one.",
 		long: "There's no link to the cluster, because this session is too long for one.",
 		failed: "The link to the cluster couldn't be created."
 	},

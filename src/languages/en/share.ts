@@ -5,9 +5,8 @@ export const share = {
 		sh: 'Script for real machines (.sh)',
 		folder: 'Folder for real servers (.zip)…',
 		help: {
-			sh: 'It repeats all your commands, including passwords. At the end, every machine leaves the swarm.',
-			folder: 'It has your files so far and a setup script, with placeholders for the values that may be passwords.',
-			transcripts: 'Both show what you typed and what was printed, including any passwords.'
+			sh: 'It repeats all your commands. Put real passwords in place of the placeholders first. At the end, every machine leaves the swarm.',
+			folder: 'It has your files so far and a setup script, with placeholders for the values that may be passwords.'
 		},
 		md: 'Transcript (.md)',
 		cast: 'Terminal recording for asciinema (.cast)',
@@ -21,7 +20,6 @@ export const share = {
 		copy: 'Copy embed code',
 		step: 'Embed only this step',
 		help: 'Paste it into a blog post or any other web page.',
-		hasValues: 'The code has your commands and files, including any passwords.',
 		example: 'See a blog post with Run buttons',
 		copied: 'Embed code copied.',
 		unreachable: (host: string): string =>
@@ -30,7 +28,6 @@ export const share = {
 	},
 	note: 'Note (optional)',
 	copy: 'Copy link',
-	linkHasValues: 'The link has your commands and files, including any passwords.',
 	about: (size: string, clock: string): string => `${size}, opens at ${clock}`,
 	copied: (size: string, clock: string): string => `Link copied (${size}). It opens at ${clock}.`,
 	unreachable: (host: string): string => `It only opens for people who can reach ${host}, so not on the internet.`,
@@ -45,7 +42,7 @@ export const share = {
 		branches: 'The code only has the branch in view, because it would be too long with the others.',
 		session: "This session can't be put into the code, so your readers will get a new swarm of the same size."
 	},
-	file: 'Save recording',
+	file: 'Save a recording to share',
 	fileHelp: 'To open it, choose "Open file" at the top of the page.',
 
 	says: 'A note from the person who shared this:',

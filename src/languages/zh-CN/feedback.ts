@@ -5,7 +5,9 @@ export const feedback: FeedbackTexts = {
 		`接下来会在 GitHub 的 ${repository} 仓库里新建一个 issue，需要有 GitHub 账号。下面的信息会自动填好，提交前还可以修改。`,
 	details: '随问题提交的信息',
 	recording:
-		'附上录制文件，作者就能重放你的操作。文件里有你输入和粘贴过的全部内容，包括密码；能看到这个 issue 的人都可以下载。',
+		'附上录制文件，作者就能重放你的操作。文件里有你的命令和文件，Swarmlab 能认出的密码会换成占位符。能看到这个 issue 的人都可以下载。',
+	save: '保存用作附件的录制',
+	saving: '正在查找你的密码…',
 	saved: (file) => `已保存 ${file}，请把它添加为 issue 的附件。`,
 	notSaved: '录制没有保存成功。',
 	open: '前往 GitHub',

@@ -47,9 +47,10 @@ export const picture: PictureTexts = {
 		comments: '你在文件和命令里写的注释'
 	},
 	link: { session: '点击图片时打开这个集群', figure: '点击图片时打开可交互的原图' },
-	linkHasInput: '链接里有输入过的全部内容，其中的密码不会打码。',
+	linkHasInput: '链接里有你的命令和文件。其中的密码会被替换，其他打码的值不会。',
 	noLink: {
 		local: '读者访问不到这个站点，所以没有附上集群的链接。',
+		passwords: '这个会话离不开你的某个密码，所以没有附上集群的链接。可以在“分享”里生成链接。',
 		long: '这个会话太长，放不进链接，所以没有附上集群的链接。',
 		failed: '没能生成集群的链接。'
 	},

@@ -6,9 +6,8 @@ export const share: ShareTexts = {
 		sh: '在真实机器上执行的脚本（.sh）',
 		folder: '用于真实服务器的文件夹（.zip）…',
 		help: {
-			sh: '脚本会重做你的所有命令，其中的密码也原样保留。最后，所有机器都会退出集群。',
-			folder: '包含你目前的文件和一个安装脚本，可能是密码的值会换成占位符。',
-			transcripts: '这两种文件都有你的输入和命令的输出，包括其中的密码。'
+			sh: '脚本会重做你的所有命令，执行前先把占位符换成真正的密码。最后，所有机器都会退出集群。',
+			folder: '包含你目前的文件和一个安装脚本，可能是密码的值会换成占位符。'
 		},
 		md: '命令和输出（.md）',
 		cast: 'asciinema 终端录像（.cast）',
@@ -22,7 +21,6 @@ export const share: ShareTexts = {
 		copy: '复制嵌入代码',
 		step: '只嵌入这一步',
 		help: '粘贴到博客文章或其他网页里即可。',
-		hasValues: '代码里有你的命令和文件，包括其中的密码。',
 		example: '查看能执行命令的博客示例',
 		copied: '嵌入代码已复制。',
 		unreachable: (host) =>
@@ -31,7 +29,6 @@ export const share: ShareTexts = {
 	},
 	note: '留言（可选）',
 	copy: '复制链接',
-	linkHasValues: '链接里有你的命令和文件，包括其中的密码。',
 	about: (size, clock) => `${size}，打开后位于 ${clock}`,
 	copied: (size, clock) => `链接已复制（${size}），打开后位于 ${clock}。`,
 	unreachable: (host) => `能访问 ${host} 的人才能打开它，互联网上的读者打不开。`,
@@ -45,7 +42,7 @@ export const share: ShareTexts = {
 		branches: '带上其他分支的话代码会太长，所以代码里只有当前分支。',
 		session: '这个会话无法放进嵌入代码，读者会得到一个同样规模的新集群。'
 	},
-	file: '保存录制',
+	file: '保存用于分享的录制',
 	fileHelp: '对方点击页面顶部的“打开文件”就能打开它。',
 
 	says: '分享者的留言：',

@@ -38,9 +38,10 @@ it("reports a step without the learner's password, and saves a recording that ca
 	expect(body).not.toContain('Tr0ub4dor');
 
 	const download = page.waitForEvent('download');
-	await page.getByRole('dialog').getByRole('button', { name: en.top.save }).click();
+	await page.getByRole('dialog').getByRole('button', { name: feedback.save }).click();
 	const recording = join(folder, 'recording.json');
 	await (await download).saveAs(recording);
+	expect(readFileSync(recording, 'utf8')).toContain('PASS=xxxxxxxx1');
 	const script = join(folder, 'script.txt');
 	writeFileSync(script, 'mgr1$ docker service ls\n');
 	expect((await swarmlab('exec', '--from', recording, script)).stdout).toMatch(/ db +replicated/);

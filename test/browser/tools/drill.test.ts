@@ -127,7 +127,7 @@ it('asks which service each Dockerfile belongs to', { tags: 'full' }, async () =
 	expect(await assumed.textContent()).not.toContain('4001');
 });
 
-it('hides a password from .env, and warns before its run is shared, also after a reload', async () => {
+it('hides a password from .env, and replaces it when its run is shared, also after a reload', async () => {
 	const page = await site.open('#/drill');
 	await choose(page, t.open, {
 		'compose.yaml': 'services:\n  a: {image: alpine, command: ["login ${WORD}"]}\n',
@@ -142,15 +142,16 @@ it('hides a password from .env, and warns before its run is shared, also after a
 
 	await row.getByRole('button', { name: t.watch }).click();
 	await page.waitForURL(/#\/sandbox\/run\//);
-	const warns = async (): Promise<void> => {
+	const replaces = async (): Promise<void> => {
 		await prompted(page, 'mgr1');
 		await page.getByRole('button', { name: en.top.share, exact: true }).click();
-		await page.getByRole('alert').getByText(en.recording.ownValues('WORD')).waitFor();
+		await page.locator('.share summary').click();
+		expect(await page.getByRole('checkbox', { name: 'hunter2' }).isChecked()).toBe(false);
 	};
-	await warns();
+	await replaces();
 	expect(await axe(page)).toEqual([]);
 	await page.reload();
-	await warns();
+	await replaces();
 });
 
 it('is found by the search, shows its progress, and can be stopped', { tags: 'full' }, async () => {

@@ -28,7 +28,7 @@
 	let failure = $state<RequestFailure | undefined>();
 	let status = $derived.by(() => {
 		if (!t) return '';
-		if (isSending) return t.sending;
+		if (isSending) return live ? t.sending : t.preparing;
 		if (failure) return failure === 'changed' ? t.changed : failure === 'large' ? t.large : t.failed;
 		const unsent = unsentSteps(app);
 		const last = lastHandIn(app);
@@ -41,9 +41,11 @@
 	async function handIn(): Promise<void> {
 		if (notices.note?.title === t?.reminder) notices.note = undefined;
 		if (isSending || !(await mayHandIn(app, 'handIn'))) return;
-		if (!live) return saveProgress(app);
 		isSending = true;
-		failure = await sendProgress(app);
+		if (live) {
+			const result = await sendProgress(app);
+			failure = result === 'cancelled' ? undefined : result;
+		} else await saveProgress(app);
 		isSending = false;
 	}
 
@@ -79,7 +81,7 @@
 			<button class={['button primary', { small: isBrief }]} aria-disabled={isSending} onclick={() => void handIn()}>
 				<Icon name={live ? 'flag' : 'save'} />{t.save}
 			</button>
-			{#if failure}<button class={['button', { small: isBrief }]} onclick={() => saveProgress(app)}>
+			{#if failure}<button class={['button', { small: isBrief }]} onclick={() => void saveProgress(app)}>
 					{t.instead}
 				</button>{/if}
 			<p role="status">{status}</p>

@@ -24,7 +24,7 @@
 
 	async function save(): Promise<void> {
 		const { mayHandIn, saveProgress } = await PROGRESS_FILE.request();
-		if (await mayHandIn(app, 'save')) saveProgress(app);
+		if (await mayHandIn(app, 'save')) await saveProgress(app);
 	}
 
 	async function openCode(): Promise<void> {

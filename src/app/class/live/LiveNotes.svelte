@@ -147,7 +147,7 @@
 				<div class="note">
 					<Icon name="save" size={18} />
 					<p>{t.unsent(readPlan(link)?.title ?? name)}</p>
-					<button class="button small" onclick={() => downloadProgress(app, link)}>{t.saveFile}</button>
+					<button class="button small" onclick={() => void downloadProgress(app, link)}>{t.saveFile}</button>
 					{@render dismiss(() => homework.dismissUnsent(link))}
 				</div>
 			{/each}

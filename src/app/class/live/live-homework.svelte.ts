@@ -58,7 +58,7 @@ export class LiveHomework {
 		if (steps === this.attempt.steps && performance.now() < this.attempt.retryAt) return;
 		const attempt = (this.attempt = { steps, retryAt: Infinity });
 		const failure = await sendProgress(this.app);
-		// A file that has been refused stays unsent, and "Hand in" tells the learner why.
+		// A file that has been refused or cancelled stays unsent, and "Hand in" tells the learner why.
 		if (!failure || failure === 'lost' || failure === 'unsaved') attempt.retryAt = performance.now() + RETRY_MS;
 	}
 

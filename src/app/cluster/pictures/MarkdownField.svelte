@@ -31,7 +31,11 @@
 		if (!publishedAddress()) whyNoLink = 'local';
 		else
 			link.address().then(
-				(made) => (made.length > MAX_LINK_LENGTH ? (whyNoLink = 'long') : (address = made)),
+				(made) => {
+					if (made === undefined) whyNoLink = 'passwords';
+					else if (made.length > MAX_LINK_LENGTH) whyNoLink = 'long';
+					else address = made;
+				},
 				() => (whyNoLink = 'failed')
 			);
 	});

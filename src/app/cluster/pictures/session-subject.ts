@@ -3,7 +3,8 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { reviveView } from '../../../core/view/revive.ts';
 import { resultOf } from '../../simulation/session/command-result.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { fittingLink } from '../../work/links/make-link.ts';
+import { cleanCopy } from '../../work/cleaning/clean-session.ts';
+import { copyForLink, linkTo } from '../../work/links/make-link.ts';
 import { EventExplainer } from '../explanation/event-explainer.ts';
 import { momentsOf } from '../explanation/moments.svelte.ts';
 import { subjectOfSession } from '../explanation/session-subject.ts';
@@ -53,8 +54,10 @@ export function sessionSubject(session: Session, view: View, language: Language)
 			}),
 		link: {
 			to: 'session',
-			address: async () =>
-				(await fittingLink(session, await session.call('moment'), { diagram, openAt: pastView })).link
+			async address() {
+				const cleaned = await cleanCopy(session, await copyForLink(session), []);
+				return cleaned.needed.length > 0 ? undefined : linkTo(session, cleaned, { diagram, openAt: pastView });
+			}
 		}
 	};
 }

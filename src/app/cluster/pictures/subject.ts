@@ -15,8 +15,8 @@ export interface Subject {
 	still(shown: ReadonlySet<string>): Content & { scene: Scene };
 	/** Builds the film for a GIF. Undefined if there's nothing to animate. */
 	film: ((shown: ReadonlySet<string>) => Promise<Content & { film: Film }>) | undefined;
-	/** Where the picture links to. A session's address contains all that was typed. */
-	link: { to: 'session' | 'figure'; address(): Promise<string> };
+	/** Where the picture links to. A session has no address if it turns out differently without its passwords. */
+	link: { to: 'session' | 'figure'; address(): Promise<string | undefined> };
 	/** A further drawing above the diagram. */
 	Above?: Component<{ cluster: ClusterView; now: number; width: number; language: Language; asText: boolean }>;
 }

@@ -11,8 +11,8 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { openSearch } from '../../course/search/open-search.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
-	import OwnValues from '../share/OwnValues.svelte';
-	import { saveAsLesson, saveRecording } from '../../state/recording-files.ts';
+	import { saveRecording } from '../../state/recording-files.ts';
+	import { CLEANED_FILES } from '../../work/cleaning/lazy.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import LessonRows from './LessonRows.svelte';
 
@@ -44,6 +44,12 @@
 			? t.cluster(managers, machines.length - managers, initial.era, initial.seed)
 			: t.machines(machines.length, initial.era, initial.seed);
 	});
+
+	async function saveDraft(): Promise<void> {
+		const { session } = app;
+		const { language } = settings;
+		if (session) await (await CLEANED_FILES.request()).saveAsLesson(session, language);
+	}
 </script>
 
 <div class="page-menu">
@@ -74,15 +80,14 @@
 	<hr />
 	<button class="row" title={t.openWhat} onclick={onopen}><Icon name="open" />{t.open}</button>
 	{#if app.session}
-		<OwnValues {app} />
 		<button class="row" onclick={() => void saveRecording(app)}><Icon name="save" />{t.save}</button>
+		<p class="values">{t.hasOwnValues}</p>
 	{/if}
 	{#if page === 'sandbox'}
-		<button class="row" onclick={() => void saveAsLesson(app.session, settings.language)}>
+		<button class="row" onclick={() => void saveDraft()}>
 			<Icon name="lesson" />{t.asLesson}
 		</button>
 	{/if}
-	{#if app.session}<p class="values">{t.hasOwnValues}</p>{/if}
 	<hr />
 	{#if hasLanguage}
 		<div class="choice">

@@ -5,7 +5,6 @@
 	import { canReload } from '../../ui/loading/can-reload.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import type { AppState } from '../../state/app-state.svelte.ts';
-	import OwnValues from '../share/OwnValues.svelte';
 	import { saveRecording } from '../../state/recording-files.ts';
 	import { recoverSession } from '../../state/replay.ts';
 
@@ -54,7 +53,6 @@
 				<p>{t.stopped.text}</p>
 			{/if}
 			<p>{t.top.hasOwnValues}</p>
-			<OwnValues {app} />
 		</div>
 		<div class="buttons">
 			{#if suspect}

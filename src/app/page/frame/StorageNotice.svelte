@@ -23,7 +23,7 @@
 	}
 
 	async function saveProgress(): Promise<void> {
-		(await PROGRESS_FILE.request()).saveProgress(app);
+		await (await PROGRESS_FILE.request()).saveProgress(app);
 	}
 
 	// Load the code for the files now, in case the network is gone by the time they're wanted.

@@ -5,15 +5,16 @@
 <script lang="ts">
 	import { isLocalAddress } from '../../../classroom/homework-link.ts';
 	import { examplePostPage } from '../../../common/example-post.ts';
-	import { copyText } from '../../ui/dom/copy-text.ts';
+	import { copyLater } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { fittingLink, MAX_LINK_LENGTH } from '../../work/links/make-link.ts';
+	import { MAX_LINK_LENGTH } from '../../work/links/link.ts';
+	import { linkTo } from '../../work/links/make-link.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { embedCode, stepEmbedCode } from './embed-code.ts';
 	import { SHARE_TEXTS } from '../../work/links/texts.ts';
 	import type { RowProps } from './row-props.ts';
 
-	let { session }: RowProps = $props();
+	let { session, shared }: RowProps = $props();
 	const { settings, router, lessonNav } = useApp();
 	let t = $derived(SHARE_TEXTS[settings.language].copyEmbed);
 	const lesson = router.route.page === 'lesson' ? lessonNav.lesson?.id : undefined;
@@ -25,38 +26,41 @@
 	let code = $state('');
 	/** The part of the sandbox that didn't fit into the embed code, if any. */
 	let lack = $state<'branches' | 'session' | undefined>();
-	let hasSession = $derived(lesson === undefined && lack !== 'session');
-	const valuesId = $props.id();
 	let isCopied = $state<boolean | undefined>();
-	// Build the code when the menu opens, because Safari only allows copying right after a click.
-	const made = make();
+	let made: Promise<void> = Promise.resolve();
+	$effect(() => {
+		isCopied = undefined;
+		made = make(shared.result);
+	});
 
-	async function make(): Promise<void> {
+	async function make(result: typeof shared.result): Promise<void> {
 		let link = '';
 		if (lesson === undefined) {
-			const fitting = await session
-				.call('moment')
-				.then((moment) => fittingLink(session, moment))
-				.catch(() => undefined);
+			const address = await result.then((cleaned) => linkTo(session, cleaned)).catch(() => undefined);
+			if (result !== shared.result) return;
 			// Limit the length, because the link becomes part of the iframe's URL, and servers only accept about 8,000
 			// characters.
-			if (fitting && fitting.link.length <= MAX_LINK_LENGTH) link = fitting.link;
-			lack = link === '' ? 'session' : fitting?.leftOut ? 'branches' : undefined;
+			if (address && address.length <= MAX_LINK_LENGTH) link = address;
+			lack = link === '' ? 'session' : shared.cleaned?.leftOut ? 'branches' : undefined;
 		}
 		wholeCode = embedCode(document.baseURI, lesson, session.shape, link);
 	}
 
-	async function copy(chosen?: string): Promise<void> {
+	async function codeToCopy(chosen: string | undefined): Promise<string | undefined> {
+		// If cleaning has failed, the code has no session.
+		if (lesson === undefined && !(await shared.mayLeave().catch(() => true))) return undefined;
 		await made;
-		code = chosen ?? wholeCode;
-		isCopied = await copyText(code);
+		return (code = chosen ?? wholeCode);
+	}
+
+	async function copy(chosen?: string): Promise<void> {
+		isCopied = await copyLater(codeToCopy(chosen));
 	}
 </script>
 
-<button class="row" aria-describedby={hasSession ? valuesId : undefined} onclick={() => void copy()}>
+<button class="row" onclick={() => void copy()}>
 	<Icon name="copy" />{t.copy}
 </button>
-{#if hasSession}<p id={valuesId}>{t.hasValues}</p>{/if}
 {#if stepCode}<button class="row" onclick={() => void copy(stepCode)}><Icon name="copy" />{t.step}</button>{/if}
 <p role="status">
 	{isCopied ? t.copied : isCopied === false ? t.notCopied : t.help}

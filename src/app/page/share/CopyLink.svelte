@@ -1,65 +1,70 @@
 <!-- @component The Share menu's row for copying a link to the current session. -->
 <script lang="ts">
+	import { untrack } from 'svelte';
 	import { isLocalAddress } from '../../../classroom/homework-link.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
-	import { copyText } from '../../ui/dom/copy-text.ts';
+	import { copyLater } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { MAX_LINK_LENGTH, WARN_LINK_LENGTH } from '../../work/links/link.ts';
-	import { fittingLink } from '../../work/links/make-link.ts';
+	import { linkTo } from '../../work/links/make-link.ts';
+	import { saveCleanedRecording } from '../../work/cleaning/save-cleaned.ts';
 	import { saveRecording } from '../../state/recording-files.ts';
 	import { SHARE_TEXTS } from '../../work/links/texts.ts';
+	import ReplacedValues from './ReplacedValues.svelte';
 	import type { RowProps } from './row-props.ts';
 
-	let { session, close }: RowProps = $props();
-	const valuesId = $props.id();
+	let { session, shared, close }: RowProps = $props();
 	const app = useApp();
 	const { settings } = app;
 	let t = $derived(SHARE_TEXTS[settings.language]);
 	let number = $derived(new Intl.NumberFormat(settings.language));
 
 	/** The link captures the session as it was when the menu opened. */
-	const captured = capture();
+	const { pastView } = untrack(() => session.facts);
 	const diagram = app.workspace.focus;
 	let at = $state(0);
 	let note = $state('');
 	let link = $state('');
-	/** The number of branches that were omitted to keep the link short enough. */
-	let leftOut = $state(0);
 	let hasFailed = $state(false);
 	/** Whether the last copy succeeded, or undefined if the current link hasn't been copied yet. */
 	let isCopied = $state<boolean | undefined>();
 	let made: Promise<void> = Promise.resolve();
 
 	$effect(() => {
-		const text = note;
 		isCopied = undefined;
-		made = make(text);
+		made = make(note, shared.result);
 	});
 
-	async function capture() {
-		await session.started();
-		const { pastView } = session.facts;
-		return { ...(await session.call('moment')), pastView };
-	}
-
-	async function make(text: string): Promise<void> {
+	async function make(text: string, result: typeof shared.result): Promise<void> {
 		try {
-			const { recording, hash, pastView } = await captured;
-			const fitting = await fittingLink(session, { recording, hash }, { note: text, openAt: pastView, diagram });
-			if (text !== note) return;
-			at = pastView?.t ?? recording.end;
-			({ link, leftOut } = fitting);
+			const cleaned = await result;
+			const address = await linkTo(session, cleaned, { note: text, openAt: pastView, diagram });
+			if (text !== note || result !== shared.result) return;
+			at = pastView?.t ?? cleaned.recording.end;
+			link = address;
 		} catch (error) {
 			console.error(error);
 			hasFailed = true;
 		}
 	}
 
-	async function copy(): Promise<void> {
+	async function linkToCopy(): Promise<string | undefined> {
+		if (!(await shared.mayLeave().catch(() => false))) return undefined;
 		await made;
 		// Don't read `isTooLong`, because the menu may have closed by now.
-		if (link && link.length <= MAX_LINK_LENGTH) isCopied = await copyText(link);
+		return link && link.length <= MAX_LINK_LENGTH ? link : undefined;
+	}
+
+	async function copy(): Promise<void> {
+		isCopied = await copyLater(linkToCopy());
+	}
+
+	function saveFile(): void {
+		close();
+		// If a link has failed, so would the cleaning of a file.
+		if (hasFailed) void saveRecording(app);
+		else void saveCleanedRecording(session, settings.t.recording.fileName, settings.language, shared.agreement);
 	}
 
 	let isTooLong = $derived(link.length > MAX_LINK_LENGTH);
@@ -70,36 +75,27 @@
 </script>
 
 {#snippet file()}
-	<button
-		class="row"
-		data-first={refusal ? '' : undefined}
-		onclick={() => {
-			close();
-			void saveRecording(app);
-		}}
-	>
-		<Icon name="save" />{t.file}
+	<button class="row" data-first={refusal ? '' : undefined} onclick={saveFile}>
+		<Icon name="save" />{hasFailed ? settings.t.top.save : t.file}
 	</button>
 {/snippet}
 
 {#if refusal}
 	<p role="status">{refusal}</p>
 	{@render file()}
-	<p>{settings.t.top.hasOwnValues} {t.fileHelp}</p>
+	<p>{hasFailed ? settings.t.top.hasOwnValues : ''} {t.fileHelp}</p>
 {:else}
-	<button class="row" data-first aria-describedby={valuesId} onclick={() => void copy()}>
+	<button class="row" data-first onclick={() => void copy()}>
 		<Icon name="link" />{t.copy}
 		{#if link}<small>{t.about(size, formatClock(at))}</small>{/if}
 	</button>
-	<p id={valuesId}>{t.linkHasValues}</p>
 	<label>
 		<span>{t.note}</span>
 		<input bind:value={note} maxlength="300" autocomplete="off" />
 	</label>
-	{#if leftOut > 0}
+	{#if shared.cleaned?.leftOut}
 		<p>{t.oneBranch}</p>
 		{@render file()}
-		<p>{settings.t.top.hasOwnValues}</p>
 	{/if}
 	{#if link.length > WARN_LINK_LENGTH}<p>{t.long(number.format(WARN_LINK_LENGTH))}</p>{/if}
 	<p role="status">
@@ -114,6 +110,7 @@
 		<input readonly value={link} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
 	{/if}
 {/if}
+<ReplacedValues {shared} />
 
 <style>
 	small {

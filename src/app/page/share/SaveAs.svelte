@@ -15,7 +15,7 @@
 	import type { RowProps } from './row-props.ts';
 
 	// The menu stays open, because the user may want several files.
-	let { session, close }: RowProps = $props();
+	let { session, shared, close }: RowProps = $props();
 	const app = useApp();
 	const { settings } = app;
 	let t = $derived(SHARE_TEXTS[settings.language].saveAs);
@@ -38,7 +38,7 @@
 		isWorking = true;
 		said = working;
 		try {
-			said = saved(await make());
+			said = (await shared.mayLeave()) ? saved(await make()) : '';
 		} catch (error) {
 			console.error(error);
 			said = failed;
@@ -50,8 +50,7 @@
 
 	/** Exports the session by replaying it in a separate worker, and returns the file's name. */
 	async function written(form: ExportFormat): Promise<string> {
-		await session.started();
-		const recording = await session.recording();
+		const { recording } = await shared.result;
 		const end = session.facts.pastView?.t ?? recording.end;
 		const inView = { ...recording, inputs: recording.inputs.filter((input) => input.t <= end), end };
 		const lesson = session.initial?.lesson;
@@ -92,16 +91,10 @@
 			<p class="help" id={helpId}>{t.help[real]}</p>
 		{/if}
 		{#each ['md', 'cast'] as const as form (form)}
-			<button
-				class="row"
-				aria-disabled={isWorking}
-				aria-describedby="{helpId}-values"
-				onclick={() => void save(() => written(form))}
-			>
+			<button class="row" aria-disabled={isWorking} onclick={() => void save(() => written(form))}>
 				{t[form]}
 			</button>
 		{/each}
-		<p class="help" id="{helpId}-values">{t.help.transcripts}</p>
 		<button class="row" aria-haspopup="dialog" onclick={() => void openPicture()}>{t.diagram}</button>
 	</div>
 {/if}

@@ -1,18 +1,19 @@
 <!-- @component The contents of the Share menu, which are loaded when it first opens. -->
 <script lang="ts">
+	import { untrack } from 'svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
-	import OwnValues from './OwnValues.svelte';
 	import type { RowProps } from './row-props.ts';
 	import { SHARE_ROWS } from './share-rows.ts';
+	import { SharedCopy } from './shared-copy.svelte.ts';
 
-	let { session, close }: RowProps = $props();
+	let { session, close }: Omit<RowProps, 'shared'> = $props();
 	const app = useApp();
+	const shared = untrack(() => new SharedCopy(session));
 </script>
 
 <div class="share">
-	<OwnValues {app} />
 	{#each SHARE_ROWS as { isOffered, Row } (Row)}
-		{#if isOffered?.(app) ?? true}<section><Row {session} {close} /></section>{/if}
+		{#if isOffered?.(app) ?? true}<section><Row {session} {shared} {close} /></section>{/if}
 	{/each}
 </div>
 

@@ -3,7 +3,7 @@
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
-	import { EXAMPLE_NAMES } from './example-names.ts';
+	import { EXAMPLE_NAMES } from '../../../common/example-names.ts';
 	import type { Stack } from './open-stack.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
 

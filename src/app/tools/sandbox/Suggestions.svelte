@@ -11,7 +11,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { breakagesFor, typistOf, visitorsCommand } from './breakages.ts';
-	import { EXAMPLE_NAMES } from './example-names.ts';
+	import { EXAMPLE_NAMES } from '../../../common/example-names.ts';
 	import { openStack, type Stack } from './open-stack.ts';
 	import { hasStacks } from './start-shape.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';

@@ -2,7 +2,7 @@ import { FILE_IMPORT } from '../../editor/file-import/lazy.ts';
 import { pickFiles } from '../../editor/file-import/pick-files.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
-import type { ExampleName } from './example-names.ts';
+import type { ExampleName } from '../../../common/example-names.ts';
 import { EXAMPLE_FILES } from './lazy.ts';
 
 /** The name of an example stack, or 'own' to let the learner pick files. */

@@ -23,6 +23,26 @@ export async function copyText(text: string): Promise<boolean> {
 	}
 }
 
+/**
+ * Copies a text that takes a while to make. Call it right at the click, because browsers only allow copying then.
+ * @returns undefined if there's no text after all
+ */
+export async function copyLater(made: Promise<string | undefined>): Promise<boolean | undefined> {
+	const blob = made.then((text) => {
+		if (text === undefined) throw new Error('there is nothing to copy');
+		return new Blob([text], { type: 'text/plain' });
+	});
+	const write = async (): Promise<void> => navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
+	const written = Promise.all([write(), blob]);
+	written.catch(() => {});
+	const text = await made;
+	if (text === undefined) return undefined;
+	return Promise.race([written, rejectAfterTimeout()]).then(
+		() => true,
+		() => copyText(text)
+	);
+}
+
 function rejectAfterTimeout(): Promise<never> {
 	return new Promise((_, reject) => setTimeout(() => reject(new Error('no answer')), 1000));
 }

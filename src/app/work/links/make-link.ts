@@ -1,17 +1,17 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { siteAddress } from '../../routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import type { HashedRecording } from '../../simulation/worker/protocol.ts';
+import { Agreement } from '../cleaning/agreement.ts';
+import { cleanCopy, type CleanedCopy, type SessionCopy } from '../cleaning/clean-session.ts';
 import { mergeSaves } from './merge-saves.ts';
 import { packSession, findStartByChecksum, startChecksum, type SharedMoment } from './link-data.ts';
 import { MAX_LINK_LENGTH, writeLink } from './link.ts';
 import { promptsOf, quietTimesOf } from './prompts.ts';
 import { compactBranch } from './compact-branch.ts';
 import { mergeKeystrokes } from './merge-keystrokes.ts';
-
-export { MAX_LINK_LENGTH } from './link.ts';
 
 interface LinkOptions {
 	note?: string;
@@ -21,29 +21,44 @@ interface LinkOptions {
 	diagram?: DiagramName | undefined;
 }
 
-/** Returns a link to a session, including all its branches. */
-export function linkTo(session: Session, moment: HashedRecording, options: LinkOptions = {}): Promise<string> {
-	return addressOf(session, moment, { ...options, hasBranches: true });
+/** A session as it goes into a link. */
+export interface LinkCopy extends SessionCopy {
+	hash: string;
+	/** The number of branches that were left out to keep the link short enough. */
+	leftOut: number;
 }
 
+/** Returns the session as it is now. It only has the inactive branches if they fit into a link. */
+export async function copyForLink(session: Session): Promise<LinkCopy> {
+	await session.started();
+	const moment = await session.call('moment');
+	const copy = { ...moment, branches: session.time.branches.serialize(moment.recording), leftOut: 0 };
+	if (!copy.branches || (await addressOf(session, copy)).length <= MAX_LINK_LENGTH) return copy;
+	return { ...moment, leftOut: copy.branches.others.length };
+}
+
+/** Returns a link to a cleaned copy of a session. */
+export const linkTo = (session: Session, copy: CleanedCopy<LinkCopy>, options?: LinkOptions): Promise<string> =>
+	addressOf(session, copy, options);
+
 /**
- * Like `linkTo`, but omits the inactive branches if the link would be too long. `leftOut` is the number of omitted
- * branches.
+ * Returns a link to the session as it is now. If that needs one of the learner's values, they're asked first.
+ * @returns undefined if they cancel
  */
-export async function fittingLink(
+export async function agreedLink(
 	session: Session,
-	moment: HashedRecording,
-	options: LinkOptions = {}
-): Promise<{ link: string; leftOut: number }> {
-	const link = await linkTo(session, moment, options);
-	const leftOut = link.length > MAX_LINK_LENGTH ? session.time.branches.others.length : 0;
-	return { link: leftOut > 0 ? await addressOf(session, moment, { ...options, hasBranches: false }) : link, leftOut };
+	language: Language,
+	options: LinkOptions
+): Promise<{ link: string; end: number } | undefined> {
+	const copy = await copyForLink(session);
+	const cleaned = await new Agreement().obtain((kept) => cleanCopy(session, copy, kept), 'session', language);
+	return cleaned && { link: await linkTo(session, cleaned, options), end: copy.recording.end };
 }
 
 async function addressOf(
 	session: Session,
-	{ hash, recording }: HashedRecording,
-	{ note = '', openAt, diagram, hasBranches }: LinkOptions & { hasBranches: boolean }
+	{ hash, recording, branches: saved }: LinkCopy,
+	{ note = '', openAt, diagram }: LinkOptions = {}
 ): Promise<string> {
 	const { terminals } = session;
 	const lesson = session.initial?.lesson;
@@ -53,7 +68,6 @@ async function addressOf(
 		typed: recording.inputs,
 		whole: mergeSaves(mergeKeystrokes(recording.inputs, isAtPrompt), isQuiet)
 	};
-	const saved = hasBranches ? session.time.branches.serialize(recording) : undefined;
 	const branches = saved && {
 		...saved,
 		others: saved.others.map((branch) => compactBranch(branch, inputs, isAtPrompt, isQuiet))

@@ -36,9 +36,9 @@ export function mergeSaves(inputs: readonly Input[], isQuiet: IsQuiet): Input[] 
 /** Combines two saves into one, or returns undefined if they change separate parts of the file. */
 function joined(first: Save, second: Save): Save | undefined {
 	if (second.type === 'file') return second;
-	const { t, at, remove, insert } = second;
-	if (first.type === 'file')
-		return { ...first, t, text: first.text.slice(0, at) + insert + first.text.slice(at + remove) };
+	const { at, remove, insert } = second;
+	// A file that arrives whole counts as brought, and a typed one mustn't look like that (`core/cleaning/saves.ts`).
+	if (first.type === 'file') return undefined;
 	// `from` and `to` are relative to the start of the first edit's inserted text.
 	const from = at - first.at;
 	const to = from + remove;

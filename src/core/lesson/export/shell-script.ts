@@ -258,7 +258,7 @@ class Script {
 # Only use machines that you can do without. They need the host names ${this.machines.join(', ')}, and
 # must not be in a swarm yet. At the end, all of them leave the swarm, unless you set KEEP=1.
 # The script stops when a command fails, unless it only looks at something or also failed in the session.
-# It has everything that was typed, including passwords.
+# Passwords may have been replaced by placeholders such as xxxxxxx1. Put real ones there before you run it.
 
 # Your machines: how ssh reaches them, and the addresses that they have for each other.
 ${places.join('\n')}

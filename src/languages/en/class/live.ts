@@ -8,7 +8,7 @@ export const liveTexts = {
 	inside: (name: string): string => `You're in ${name}. Your teacher sees your progress and answers.`,
 	more: "See what's sent, or leave",
 	changed:
-		'Your teacher has set or changed the homework. When you finish one of its lessons, everything that you typed in the homework is sent to your teacher.',
+		'Your teacher has set or changed the homework. When you finish one of its lessons, what you typed in the homework is sent to your teacher, with placeholders for your passwords.',
 	vote: { first: 'Vote on your own:', second: 'Talk to a neighbour, and vote again:' },
 	open: 'Open it',
 	ended: 'Your teacher has ended the homework.',
@@ -52,7 +52,7 @@ export const liveTexts = {
 		detail: 'Sends your terminals and files to your teacher',
 		confirm: {
 			title: 'Ask your teacher for help?',
-			text: "This sends your terminals and files from this lesson to your teacher's computer, with everything you've typed in them. Only your teacher can open them, and may show them to the class without your name. You can keep working, and it doesn't cost any points.",
+			text: "This sends your terminals and files from this lesson to your teacher's computer, with placeholders for your passwords. Only your teacher can open them, and may show them to the class without your name. You can keep working, and it doesn't cost any points.",
 			yes: 'Send to my teacher',
 			no: 'Cancel'
 		},

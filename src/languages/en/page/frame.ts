@@ -14,7 +14,7 @@ export const frame = {
 		search: 'Search',
 		share: 'Share',
 		save: 'Save recording',
-		hasOwnValues: 'The saved file has your commands and files, including any passwords.',
+		hasOwnValues: 'A saved recording is your own backup. It has all that you typed, including any passwords.',
 		asLesson: 'Save as lesson draft',
 		open: 'Open file',
 		openWhat: 'Open a recording or saved progress',

@@ -7,9 +7,6 @@ export const sandbox = {
 		gone: "This sandbox isn't stored in this browser any more."
 	},
 	recording: {
-		mayHavePasswords: 'This run may contain your passwords.',
-		ownValues: (names: string): string =>
-			`Anyone who gets it as a link or a file can read ${names}. To share it safely, run the drill again with only the stack file.`,
 		unreadable: (file: string): string => `${file} couldn't be opened.`,
 		unchanged: "Your current session isn't affected.",
 		why: {

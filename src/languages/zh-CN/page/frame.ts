@@ -17,7 +17,7 @@ export const frame: Pick<
 		search: '搜索',
 		share: '分享',
 		save: '保存录制',
-		hasOwnValues: '保存的文件里有你的命令和文件，包括其中的密码。',
+		hasOwnValues: '保存的录制是给你自己的备份，里面有你输入过的全部内容，包括密码。',
 		asLesson: '另存为课程草稿',
 		open: '打开文件',
 		openWhat: '打开录制文件或进度文件',

@@ -7,8 +7,6 @@ export const sandbox: Pick<PageTexts, 'sandbox' | 'recording' | 'otherTab' | 'st
 		gone: '这个浏览器里已经没有这个沙盒了。'
 	},
 	recording: {
-		mayHavePasswords: '这次演练里可能有你的密码。',
-		ownValues: (names) => `拿到链接或文件的人都能看到 ${names} 的内容。如果要分享，只用 stack 文件重新演练一次。`,
 		unreadable: (file) => `无法打开 ${file}。`,
 		unchanged: '当前会话不受影响。',
 		why: {

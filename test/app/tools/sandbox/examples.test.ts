@@ -1,8 +1,8 @@
 // Tests the sandbox's example stacks, deploying each with the command that the sandbox types for it.
 import { expect, test } from 'vitest';
 import { stackCommand } from '../../../../src/app/editor/file-import/stack-command.ts';
-import { EXAMPLE_NAMES, type ExampleName } from '../../../../src/app/tools/sandbox/example-names.ts';
-import { EXAMPLES } from '../../../../src/app/tools/sandbox/examples.ts';
+import { EXAMPLE_NAMES, type ExampleName } from '../../../../src/common/example-names.ts';
+import { EXAMPLES } from '../../../../src/common/example-stacks.ts';
 import { recordingOf, DEFAULT_CHOICE } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import { playNow } from '../../../../src/core/lesson/run/player.ts';
 import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';

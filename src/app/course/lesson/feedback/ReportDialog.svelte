@@ -1,4 +1,4 @@
-<!-- @component Shows what a report will say, offers the recording after a warning, and links to the new issue. -->
+<!-- @component Shows what a report will say, offers the cleaned recording, and links to the new issue. -->
 <script lang="ts">
 	import type { FeedbackTexts } from '../../../../languages/en/feedback.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -10,14 +10,13 @@
 		repository: string;
 		url: string;
 		details: string;
-		saveText: string;
 		fileName: string;
-		/** Downloads the recording. Undefined if there's none. */
-		onsave: (() => Promise<void>) | undefined;
+		/** Downloads the recording, and returns false if the learner has cancelled. Undefined if there's none. */
+		onsave: (() => Promise<boolean>) | undefined;
 		onclose: () => void;
 	}
 
-	let { title, t, repository, url, details, saveText, fileName, onsave, onclose }: Props = $props();
+	let { title, t, repository, url, details, fileName, onsave, onclose }: Props = $props();
 	const id = $props.id();
 	let dialog: HTMLDialogElement;
 	let status = $state('');
@@ -26,8 +25,8 @@
 
 	async function save(): Promise<void> {
 		try {
-			await onsave!();
-			status = t.saved(fileName);
+			status = t.saving;
+			status = (await onsave!()) ? t.saved(fileName) : '';
 		} catch (error) {
 			console.error(error);
 			status = t.notSaved;
@@ -43,7 +42,7 @@
 	{#if onsave}
 		<p id="{id}-warning">{t.recording}</p>
 		<button class="button" aria-describedby="{id}-warning" onclick={() => void save()}>
-			<Icon name="save" />{saveText}
+			<Icon name="save" />{t.save}
 		</button>
 		<p role="status">{status}</p>
 	{/if}

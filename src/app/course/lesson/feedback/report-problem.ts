@@ -6,7 +6,7 @@ import { sourcesOf, suppliesOf } from '../../../cluster/pictures/mask/sources.ts
 import { writeRoute } from '../../../routing/route.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
-import { saveRecording } from '../../../state/recording-files.ts';
+import { saveCleanedRecording } from '../../../work/cleaning/save-cleaned.ts';
 import { issueFor } from './issue.ts';
 import ReportDialog from './ReportDialog.svelte';
 import { withoutValues } from './without-values.ts';
@@ -36,9 +36,8 @@ export async function reportProblem({ settings, lessonNav }: AppState, session: 
 		t,
 		title: settings.t.step.stuck.report,
 		repository: new URL(repository).pathname.slice(1),
-		saveText: settings.t.top.save,
 		fileName: settings.t.recording.fileName,
-		onsave: recording && (() => saveRecording({ session, settings })),
+		onsave: recording && (() => saveCleanedRecording(session, settings.t.recording.fileName, settings.language)),
 		onclose: (): void => void unmount(dialog)
 	};
 	const dialog = mount(ReportDialog, { target: document.body, props });

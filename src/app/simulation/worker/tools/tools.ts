@@ -1,3 +1,5 @@
+import type { Work } from '../../../../core/cleaning/clean-attempts.ts';
+import type { Session } from '../../../../core/cleaning/clean.ts';
 import type { Run } from '../../../../core/drill/report.ts';
 import type { ErrorExample } from '../../../../core/lesson/errors/entry.ts';
 import { reproduceError } from '../../../../core/lesson/errors/play-example.ts';
@@ -27,6 +29,7 @@ import { continueReplay } from './grading.ts';
 import { unpackRecording } from '../../../../classroom/progress/unpack.ts';
 import { loadAllButDrill, loadModule } from '../lazy.ts';
 
+const cleaning = () => withRetry(() => import('./cleaning.ts'));
 const drillPictures = () => withRetry(() => import('../../../../core/drill/output/pictures.ts'));
 
 /**
@@ -95,6 +98,10 @@ const TOOLS = {
 		]),
 	zippedFolder: async (recording: Recording, language: Language, facts: ProjectFacts) =>
 		(await withRetry(() => import('./zipped-folder.ts'))).zippedFolder(recording, language, facts),
+	/** These two replace the learner's passwords, except for the `kept` values. */
+	cleanSessions: async (sessions: Session[], kept: readonly string[]) =>
+		(await cleaning()).cleanedSessions(sessions, kept),
+	cleanWork: async (work: Work[], kept: readonly string[]) => (await cleaning()).cleanedWork(work, kept),
 	/** Exports a recording as a script, a transcript or an asciicast. */
 	async exported(recording: Recording, form: ExportFormat, titles: Titles): Promise<string> {
 		const { exportSession } = await withRetry(() => import('../../../../core/lesson/export/export-session.ts'));
