@@ -30,7 +30,10 @@ export function readSessions(
 	const { writing } = reading;
 	for (const session of sessions) {
 		const { recording } = session;
-		const texts = cells.of(recording.inputs, `${recording.lesson} ${recording.seed}`);
+		const texts = cells.of(
+			recording.inputs,
+			JSON.stringify([recording.lesson, recording.seed, recording.cluster.files])
+		);
 		const world = createWorld({ ...recording, inputs: [] });
 		const keyboard = new Keyboard(world.sim);
 		const typing = (world.sim.typingObserver = new Typing(keyboard, writing));
