@@ -47,6 +47,7 @@ export class RealSource implements Source {
 		if (name === 'fault') return this.link.do({ type: 'fault', text: text as string });
 		// Real swarms aren't recorded, so return the initial recording, which has no inputs.
 		if (name === 'recording') return this.initialRecording;
+		if (name === 'fileChanges') return [];
 		if (IGNORED.includes(name)) return undefined;
 		throw new Error(`only a simulation can answer the call "${name}"`);
 	});

@@ -17,7 +17,7 @@ import type { AppContext, LazyViews } from './app-context.ts';
 import { Course } from './course.svelte.ts';
 import { DiagramChoice, type DiagramSetting } from './diagram-choice.svelte.ts';
 import { Lessons } from './lessons.svelte.ts';
-import { copiesText, Notices } from './notices.svelte.ts';
+import { Notices } from './notices.svelte.ts';
 import { saveRecording } from './recording-files.ts';
 import type { OpenOptions } from './replay.ts';
 import { Router } from './router.svelte.ts';
@@ -106,12 +106,7 @@ export class AppState implements AppContext {
 			takesSideTrips: () => this.course.learner !== undefined || document.documentElement.matches('[data-embed]'),
 			arrived: () => this.saving.saveProgress(),
 			reopened: ({ id }, steps) => this.saving.allProgress.clearAnswers(id, steps),
-			replaced: (copies, hasRestarted) => {
-				const { restarted, copied } = settings.t.step;
-				const sentences = [hasRestarted ? restarted : '', copiesText(copies, copied)].filter(Boolean);
-				const [title, text = ''] = sentences;
-				if (title) this.notices.note = { tone: 'plain', title, text, isAboutStep: true };
-			}
+			restarted: () => this.notices.show(settings.t.step.restarted, true)
 		});
 		this.saving = new Saving(this.course, this.lessonNav, this.workspace);
 		this.saving.onLessonSaved = () => this.lessons.offerOtherTab();

@@ -1,5 +1,4 @@
 import type { EraId } from '../../core/era/era.ts';
-import type { FileCopy } from '../../core/lesson/guide/own-files.ts';
 import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
@@ -26,19 +25,12 @@ export interface NavigationListener {
 	arrived(): void;
 	/** Called when `steps` are reset so that they can be done again. */
 	reopened(lesson: Lesson, steps: readonly string[]): void;
-	/**
-	 * Called when skipping a step has replaced some of the learner's work.
-	 * @param hasRestarted true if the step couldn't be finished, so that the cluster had to be restarted
-	 */
-	replaced(copies: readonly FileCopy[], hasRestarted: boolean): void;
+	/** Called when a skipped step couldn't be finished, so that the cluster had to be restarted. */
+	restarted(): void;
 }
 
-/** What a restart has kept of the learner's work. */
-export interface KeptWork {
-	copies: readonly FileCopy[];
-	/** Switches back to the branch from before the restart, if one was made. */
-	goBack: (() => Promise<void>) | undefined;
-}
+/** Switches back to the branch from before a restart. Undefined if none was made. */
+export type WayBack = (() => Promise<void>) | undefined;
 
 /** A lesson's film, which is shown instead of a session. Implemented in course/watch. */
 export interface Watching {
@@ -82,6 +74,8 @@ export class LessonNavigator {
 	/** False for a real swarm, which supports neither rewinding nor autoplay. */
 	readonly isSimulated: boolean = true;
 	private isNavigating = false;
+	/** Set during `inOneStep`, with the change to the browser's history that is due afterwards. */
+	private held: { lesson: string; entry?: 'push' | 'replace' } | undefined;
 
 	constructor(
 		private readonly router: Pick<Router, 'route' | 'write'>,
@@ -174,19 +168,25 @@ export class LessonNavigator {
 					// A side trip that was passed over needs the machines as they were then.
 					const isPassedOver =
 						lesson.steps[this.targetStep]!.isSideTrip && !session.facts.presentLesson?.steps[this.targetStep]?.visited;
-					if (isPassedOver && this.isSimulated)
-						this.listener.replaced((await this.restart(this.targetStep)).copies, false);
+					if (isPassedOver && this.isSimulated) await this.restart(this.targetStep);
 					else this.showStep(this.targetStep, 'push');
 					continue;
 				}
 				const playing = await AUTOPLAY.request().catch(() => undefined);
 				if (!playing || !isOpen()) return;
 				const next = this.route.includes(this.targetStep) ? this.nextIndex! : this.step + 1;
-				const copyReplaced = this.isSkipping ? await this.readOwnFiles() : undefined;
-				if (await playing.finishStep(session, lesson, this.step, isDeclined)) {
-					if (copyReplaced) this.listener.replaced(await copyReplaced(), false);
-					this.showStep(next, 'push');
-				} else if (isOpen()) this.listener.replaced((await this.restart(this.targetStep, copyReplaced)).copies, true);
+				const finish = async (): Promise<void> => {
+					const copyReplaced = this.isSkipping ? await this.readOwnFiles() : undefined;
+					if (await playing.finishStep(session, lesson, this.step, isDeclined)) {
+						// Enter the next step first, because a copy is offered in the step in which it was saved.
+						this.showStep(next, 'push');
+						await copyReplaced?.();
+					} else if (isOpen()) {
+						await this.restart(this.targetStep, copyReplaced);
+						this.listener.restarted();
+					}
+				};
+				await (this.isSkipping ? this.inOneStep(finish) : finish());
 			}
 		} finally {
 			this.isNavigating = this.isSkipping = false;
@@ -218,47 +218,67 @@ export class LessonNavigator {
 		if (!this.isPractice) this.listener.reopened(lesson, again);
 	}
 
-	/** Reads the files that the learner wrote, and returns a function that copies those that have been replaced since. */
-	private async readOwnFiles(): Promise<() => Promise<FileCopy[]>> {
+	/**
+	 * Runs a change that takes the learner's files along to another time or step. Storage and the URL only follow once
+	 * it's complete, so that a reload finds either the old session or the new one.
+	 */
+	async inOneStep<T>(change: () => Promise<T>): Promise<T> {
 		const { lesson, session } = this;
-		if (!lesson || !session?.isTouched || this.watch) return () => Promise.resolve([]);
+		if (!lesson || !session || this.held?.lesson === lesson.id) return change();
+		const held: typeof this.held = (this.held = { lesson: lesson.id });
+		try {
+			return await session.inOneStep(change);
+		} finally {
+			if (this.held === held) this.held = undefined;
+			if (held.entry && this.lesson?.id === lesson.id && !this.watch) this.writeAddress(held.entry);
+		}
+	}
+
+	/** Reads the files that the learner wrote, and returns a function that copies those that have been replaced since. */
+	private async readOwnFiles(): Promise<() => Promise<void>> {
+		const { lesson, session } = this;
+		if (!lesson || !session?.isTouched || this.watch) return () => Promise.resolve();
 		const { ownFiles, copyReplaced } = await OWN_WORK.request();
 		const files = await ownFiles(session);
 		return () => copyReplaced(session, lesson, files);
 	}
 
 	/** Returns to the learner's own start of the current step, and preserves their work since then as a branch. */
-	async restartStep(): Promise<KeptWork> {
+	async restartStep(): Promise<WayBack> {
 		const { lesson, session, step } = this;
 		if (!lesson || !session || step === 0 || this.isPractice || this.watch) return this.restart(step);
 		const { time, notes } = session;
 		const wayBack = this.wayBackTo(session, time.branches.current.id);
-		const copies = await (await OWN_WORK.request()).rewindStep(session, lesson, step);
-		if (this.lesson !== lesson) return { copies: [], goBack: undefined };
-		// Clusters that several labs share can't be rewound.
-		if (!copies) return this.restart(step);
-		const { clicks } = notes;
-		this.reopen(lesson, session, step);
-		notes.clicks = clicks;
-		notes.restarted[lesson.steps[step]!.id] = true;
-		this.showStep(step, 'replace');
-		return { copies, goBack: wayBack() };
+		const { rewindStep } = await OWN_WORK.request();
+		return this.inOneStep(async () => {
+			const isRewound = await rewindStep(session, lesson, step);
+			if (this.lesson !== lesson) return undefined;
+			// Clusters that several labs share can't be rewound.
+			if (!isRewound) return this.restart(step);
+			const { clicks } = notes;
+			this.reopen(lesson, session, step);
+			notes.clicks = clicks;
+			notes.restarted[lesson.steps[step]!.id] = true;
+			this.showStep(step, 'replace');
+			return wayBack();
+		});
 	}
 
 	/** Saves the lesson's step and answers. Call the result after leaving the branch, to get the function that restores them. */
-	private wayBackTo({ time, notes }: Session, branch: number): () => KeptWork['goBack'] {
+	private wayBackTo({ time, notes }: Session, branch: number): () => WayBack {
 		const { step } = this;
 		const savedNotes = notes.serialize();
 		return () => {
 			const left = time.branches.others.find(({ id }) => id === branch);
 			if (!left) return undefined;
-			return async () => {
-				if (!time.branches.others.includes(left)) return;
-				await time.switchTo(left);
-				notes.deserialize(savedNotes);
-				this.targetStep = step;
-				this.showStep(step, 'replace');
-			};
+			return () =>
+				this.inOneStep(async () => {
+					if (!time.branches.others.includes(left)) return;
+					await time.switchTo(left);
+					notes.deserialize(savedNotes);
+					this.targetStep = step;
+					this.showStep(step, 'replace');
+				});
 		};
 	}
 
@@ -267,25 +287,31 @@ export class LessonNavigator {
 	 * their files.
 	 * @param copyEarlier the result of `readOwnFiles`, if a solution may have changed the files since
 	 */
-	async restart(index: number, copyEarlier?: () => Promise<FileCopy[]>): Promise<KeptWork> {
+	async restart(index: number, copyEarlier?: () => Promise<void>): Promise<WayBack> {
 		const { lesson, session } = this;
-		if (!lesson || !session) return { copies: [], goBack: undefined };
+		if (!lesson || !session) return undefined;
 		const { time } = session;
 		const { branches } = time;
-		const copyReplaced = copyEarlier ?? (await this.readOwnFiles());
-		// Branches must share a seed, so a shared session with a different seed can't be preserved.
-		const isKept = this.isSimulated && session.isTouched && session.initial?.recording.seed === lesson.seed;
-		const present = isKept ? await time.present() : undefined;
-		const { current, others } = branches;
-		const wayBack = this.wayBackTo(session, current.id);
-		const playing = this.playTo(index, this.otherEra);
-		if (present) {
-			// Restore the branches, which the restart has cleared.
-			Object.assign(branches, { current, others });
-			branches.begin({ t: 0, seq: 0 }, branches.leave(present));
-		}
-		await playing;
-		return { copies: await copyReplaced(), goBack: present && wayBack() };
+		return this.inOneStep(async () => {
+			const copyReplaced = copyEarlier ?? (await this.readOwnFiles());
+			// Branches must share a seed, so a shared session with a different seed can't be preserved.
+			const hasWork = session.isTouched || branches.others.length > 0;
+			const isKept = this.isSimulated && hasWork && session.initial?.recording.seed === lesson.seed;
+			const present = isKept ? await time.present() : undefined;
+			const { current, others } = branches;
+			const wayBack = this.wayBackTo(session, current.id);
+			const playing = this.playTo(index, this.otherEra);
+			if (present) {
+				// Restore the branches, which the restart has cleared.
+				Object.assign(branches, { current, others });
+				branches.begin({ t: 0, seq: 0 }, branches.leave(present));
+			}
+			await playing;
+			await copyReplaced();
+			// New machines alone aren't worth saving, but their branches are.
+			if (present && this.lesson?.id === lesson.id) session.changed();
+			return present && wayBack();
+		});
 	}
 
 	/** Like `playTo`, but keeps the learner's answers. Used when a lesson is opened. */
@@ -305,15 +331,23 @@ export class LessonNavigator {
 	 * @param entry how to update the browser's history. Omit it if the URL is already correct.
 	 */
 	showStep(index: number, entry?: 'push' | 'replace'): void {
-		const { lesson, workspace, router } = this;
+		const { lesson, workspace } = this;
 		const step = lesson?.steps[index];
 		if (!lesson || !step) return;
 		workspace.diagram.enterStep(step.view !== undefined);
 		this.step = index;
 		this.guide.enter();
 		this.session?.enterStep(index);
+		if (!entry) return;
+		if (this.held?.lesson === lesson.id) this.held.entry ??= entry;
+		else this.writeAddress(entry);
+	}
+
+	private writeAddress(entry: 'push' | 'replace'): void {
+		const { lesson, router } = this;
+		const step = lesson?.steps[this.step];
 		// Leave the URL alone if the learner has navigated to another page in the meantime, or if it names a request.
-		if (!entry || this.helpRequest || router.route.page !== 'lesson') return;
+		if (!lesson || !step || this.helpRequest || router.route.page !== 'lesson') return;
 		const id = this.isPractice ? PRACTICE_STEP : step.id;
 		router.write({ page: 'lesson', lesson: lesson.id, step: id }, entry);
 	}

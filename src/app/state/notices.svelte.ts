@@ -1,10 +1,3 @@
-import { shortPath } from '../../core/lesson/files/file-names.ts';
-import type { FileLocation } from '../../core/world/file-inputs.ts';
-
-/** Says where the copies of the learner's files are, or returns '' if there are none. */
-export const copiesText = (copies: readonly FileLocation[], say: (names: string[]) => string): string =>
-	copies.length > 0 ? say(copies.map(({ path }) => shortPath(path))) : '';
-
 export interface Notice {
 	tone: 'plain' | 'bad';
 	title: string;

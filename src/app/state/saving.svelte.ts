@@ -107,6 +107,7 @@ export class Saving {
 		this.lessonAutosaver?.stop();
 		this.lessonAutosaver = undefined;
 		session.onChange = session.onRisk = () => {};
+		session.holdSaves = () => () => {};
 	}
 
 	/**
@@ -138,6 +139,7 @@ export class Saving {
 		};
 		const autosaver: Autosaver = new Autosaver(this.worlds, state, savedId, onSave, isShared);
 		session.onChange = () => autosaver.changed();
+		session.holdSaves = () => autosaver.hold();
 		session.onRisk = () => autosaver.setCrashMarker(session.risk?.reached);
 		this.sessions.set(autosaver, session);
 		return autosaver;

@@ -150,7 +150,7 @@ export class SharedSwarm {
 		this.swarm.sim.observer = undefined;
 		const runner = (this.runner = lesson && new LessonRunner(this.swarm.sim, lesson, this.swarm.view));
 		if (runner) runner.canBeCopied = false;
-		if (runner) runner.explain = (goal) => withoutValues(explainGoal(runner, goal, () => undefined));
+		if (runner) runner.explain = (goal) => withoutValues(explainGoal(runner, goal));
 		// Unlock all steps, because a real swarm can't be replayed to the start of a step.
 		for (const step of this.runner?.state.steps ?? []) step.visited = true;
 		this.runner?.enter(0);

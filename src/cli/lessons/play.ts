@@ -39,7 +39,7 @@ export class LessonPlay {
 		this.world = new World(recording);
 		this.machines = new WorldMachines(this.world, commandLimitMs);
 		this.runner = attachRunner(this.world, lesson);
-		this.runner.explain = (goal) => explainGoal(this.runner, goal, (...place) => this.world.readFile(...place));
+		this.runner.explain = (goal) => explainGoal(this.runner, goal, this.world);
 		this.world.sim.runUntil(recording.end);
 		if (recording.inputs.length === 0) playNow(this.machines.wait(0));
 	}

@@ -19,6 +19,7 @@ import { formSwarm } from './form-swarm.ts';
 import { FaultError, parseFaults, type Fault } from './fault.ts';
 import { DEFAULT_SLOWNESS } from './fault-limits.ts';
 import { faultProgram } from './fault-program.ts';
+import { FileChanges, type FileChange } from './file-changes.ts';
 import { fullPath, SavedFileContents, isFileInput } from './file-inputs.ts';
 import { saveFile, peekFile, type SaveFailure } from './machine-files.ts';
 import { watchForSecondSwarm } from './second-swarm.ts';
@@ -61,6 +62,7 @@ export class World {
 	/** Inputs that are scheduled but not yet applied. */
 	private readonly planned = new Map<Timer, Input>();
 	private readonly savedTexts: SavedFileContents;
+	private readonly changes: FileChanges;
 	private readonly saveCallbacks = new WeakMap<Input, (refusal: SaveFailure | undefined) => void>();
 	private readonly outputs = new Map<string, Set<(text: string) => void>>();
 	/**
@@ -153,6 +155,8 @@ export class World {
 		this.sim.notes.listen((text) => this.showNote(text));
 		const engines = this.machines.filter((_, i) => joinsAtStart(from.cluster.machines[i]!));
 		if (from.cluster.formed) formSwarm(this.sim, engines);
+		const disks = [...this.byName].map(([name, { files }]) => ({ name, filesystem: files.filesystem }));
+		this.changes = new FileChanges(this.sim, disks);
 		for (const input of from.inputs) this.plan(input);
 		this.isConstructed = true;
 	}
@@ -217,6 +221,11 @@ export class World {
 	readFile(machine: string, path: string): string | undefined {
 		const file = peekFile(this.machine(machine).files, fullPath(path));
 		return file.kind === 'text' ? file.text : undefined;
+	}
+
+	/** Returns the changes to the machines' files since they started, oldest first. */
+	fileChanges(): FileChange[] {
+		return this.changes.list();
 	}
 
 	/** Loads a page in the simulated browser. */
@@ -334,7 +343,10 @@ export class World {
 			}
 			case 'file':
 			case 'edit': {
-				const refusal = saveFile(this.machine(input.machine), input.path, this.savedTexts.apply(input));
+				const text = this.savedTexts.apply(input);
+				const refusal = this.changes.saveFromOutside(input, () =>
+					saveFile(this.machine(input.machine), input.path, text)
+				);
 				this.saveCallbacks.get(input)?.(refusal);
 				return;
 			}

@@ -10,6 +10,9 @@ export const stepFiles = {
 	created: 'created',
 	/** Screen reader announcement after a file has been saved. */
 	saved: (file: string, machine: string): string => `${file} is saved on ${machine}.`,
+	/** Ends a list of the copies of the learner's files. */
+	moreCopies: (count: number): string => `and ${count} more`,
+	bringBack: (count: number): string => (count === 1 ? 'Bring it back' : 'Bring them back'),
 	checklist: {
 		print: 'Print the checklist',
 		download: 'Download my files',

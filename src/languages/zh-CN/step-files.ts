@@ -10,6 +10,8 @@ export const stepFiles: StepFileTexts = {
 	applied: '已应用',
 	created: '已创建',
 	saved: (file, machine) => `${file} 已保存到 ${machine}。`,
+	moreCopies: (count) => `另外 ${count} 个文件`,
+	bringBack: () => '恢复我写的内容',
 	checklist: {
 		print: '打印检查清单',
 		download: '下载我的文件',

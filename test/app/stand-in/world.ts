@@ -109,6 +109,7 @@ export function createWorld(recording: Recording): WorldApi {
 			for (const hear of steps) hear(step);
 		},
 		writeFile: (_machine, _path, _text, done) => done?.({ code: 'EROFS', text: 'Read-only file system' }),
+		fileChanges: () => [],
 		readFile: () => undefined,
 		disk: () => ({
 			files: new Files(),

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
 import { obstacle } from '../../../src/languages/en/obstacle.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
+import { stepFiles } from '../../../src/languages/en/step-files.ts';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 
@@ -37,9 +38,28 @@ it("keeps the learner's file when they go back, and a copy of it when they resta
 	await page.getByText('Your edits to compose.yaml stay, so check them').waitFor();
 	await page.evaluate(() => window.swarmlab.speed(1));
 	await site.picture(page, 'way-back-keeps-files');
+	// Whenever a reload might come, the stored session has to have the file.
+	const stored = await page.evaluateHandle(() => {
+		const texts: string[] = [];
+		const { setItem } = localStorage;
+		Storage.prototype.setItem = function (key, text) {
+			if (key.startsWith('swarmlab.recording.')) texts.push(text);
+			setItem.call(this, key, text);
+		};
+		const { port1, port2 } = new MessageChannel();
+		port1.onmessage = () => {
+			document.dispatchEvent(new Event('visibilitychange'));
+			if (!document.querySelector('.note[role=status] button')) port2.postMessage(0);
+		};
+		addEventListener('click', () => port2.postMessage(0), { once: true });
+		return texts;
+	});
 	await page.getByRole('button', { name: diagnosis.goBack }).click();
 	await page.getByText(obstacle.wentBack).first().waitFor();
 	expect(await run(page, 'docker stack ls --format {{.Name}}; cat compose.yaml')).toBe(`${file}\n`);
+	expect(
+		await stored.evaluate((texts) => [...new Set(texts.map((text) => text.includes('db: { image: redis }')))])
+	).toEqual([true]);
 
 	await whenStuck(page, en.step.again);
 	await page
@@ -47,6 +67,16 @@ it("keeps the learner's file when they go back, and a copy of it when they resta
 		.first()
 		.waitFor();
 	expect(await run(page, 'cat compose.yaml compose.yaml.mine')).toBe(`${file}\n`);
+
+	const bringBack = page.getByRole('button', { name: stepFiles.bringBack(1) });
+	await run(page, 'mv compose.yaml.mine compose.yaml');
+	await bringBack.waitFor({ state: 'detached' });
+	await whenStuck(page, en.step.again);
+	await bringBack.waitFor();
+	await page.reload();
+	await bringBack.click();
+	await bringBack.waitFor({ state: 'detached' });
+	expect(await run(page, 'cat compose.yaml')).toBe(`${file}\n`);
 });
 
 it("keeps a copy of the learner's file when our solution replaces it", { tags: 'full' }, async () => {

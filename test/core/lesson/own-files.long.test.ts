@@ -2,11 +2,16 @@
 import { describe, expect, it } from 'vitest';
 import { CuriousLearner } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import { TerminalPlay } from '../../../src/cli/lessons/curious/terminal-play.ts';
-import { keepCopies, readFiles, writtenSince } from '../../../src/core/lesson/guide/own-files.ts';
+import {
+	bringBack,
+	copiesOnOffer,
+	keepCopies,
+	readFiles,
+	writtenSince
+} from '../../../src/core/lesson/guide/own-files.ts';
 import { ownStartHelps } from '../../../src/core/lesson/guide/step-start.ts';
 import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
 import { playNow } from '../../../src/core/lesson/run/player.ts';
-import { writtenPaths } from '../../../src/core/lesson/script/command-effects.ts';
 import { COURSE, courseLesson } from '../../lessons/course.ts';
 
 const finale = courseLesson(COURSE.files.find(({ id, language }) => id === 'ship-finale' && language === 'en')!);
@@ -28,18 +33,91 @@ const read = (play: TerminalPlay, path = 'compose.yaml'): string | undefined => 
 
 /** Copies the files that the learner wrote in one play to another one, as the page does after a restart. */
 function copy(from: TerminalPlay, to: TerminalPlay): string[] {
-	const work = { inputs: from.world.recording().inputs, commands: from.world.view.commands, lesson: finale };
-	const files = playNow(readFiles(writtenSince(0, work), from.machines));
+	const files = playNow(readFiles(writtenSince(0, from.world.fileChanges(), finale), from.machines));
 	return playNow(keepCopies(files, finale, to.machines)).map(({ path }) => path);
 }
 
-it.each([
-	['cat > a.yaml <<EOF\nx > y\nEOF', ['a.yaml']],
-	['echo x >> ~/a; echo y 2>/dev/null 2>&1', ['~/a']],
-	['echo x | sudo tee -a /etc/a "b c"', ['/etc/a', 'b c']],
-	["sed -Ei 's/a/b/' a b", ['a', 'b']],
-	["sed 's/a/b/' a; cat < b", []]
-])('%j writes to %j', (line, paths) => expect(writtenPaths(line)).toEqual(paths));
+describe("the learner's files", () => {
+	const play = TerminalPlay.at(finale, 1);
+	type(play, 'echo mine > /tmp/draft', 'tar cf /tmp/draft.tar -C /tmp draft');
+	const writtenBy = (...lines: string[]): string[] => {
+		playNow(play.machines.wait(1));
+		const since = play.machines.now;
+		type(play, ...lines);
+		return writtenSince(since, play.world.fileChanges(), finale).map(({ machine, path }) => `${machine}:${path}`);
+	};
+
+	it.each([
+		['cp /tmp/draft a', 'mgr1:/root/a'],
+		['mv a b', 'mgr1:/root/b'],
+		['sed -i s/mine/ours/ b', 'mgr1:/root/b'],
+		['echo {} | sudo tee -a /etc/docker/daemon.json', 'mgr1:/etc/docker/daemon.json'],
+		['mkdir -p /srv/x && tar xf /tmp/draft.tar -C /srv/x', 'mgr1:/srv/x/draft'],
+		['name=c; (cd /opt && echo x > "$name")', 'mgr1:/opt/c'],
+		["bash -c 'sort -o sorted b'", 'mgr1:/root/sorted'],
+		['scp -o StrictHostKeyChecking=no b wrk1:', 'wrk1:/root/b'],
+		["ssh -o StrictHostKeyChecking=no wrk2 'echo x > d'", 'wrk2:/root/d']
+	])('include what %j writes', (line, file) => expect(writtenBy(line)).toEqual([file]));
+
+	it('include what nano and jobs in the background save', () => {
+		expect(writtenBy('(sleep 5; echo x > late) &', 'sleep 10')).toEqual(['mgr1:/root/late']);
+		const since = play.machines.now + 1;
+		for (const keys of ['nano notes\r', 'hello', '\x0f', '\r']) {
+			play.world.terminal('mgr1').input(keys);
+			playNow(play.machines.wait(500));
+		}
+		expect(writtenSince(since, play.world.fileChanges(), finale)).toEqual([{ machine: 'mgr1', path: '/root/notes' }]);
+		play.world.terminal('mgr1').input('\x18');
+	});
+
+	it("leave out the machines' own state, and containers' data", () => {
+		const lines = [
+			'apt-get install -y ufw jq',
+			'ufw allow 22/tcp',
+			'hostnamectl set-hostname boss',
+			'systemctl restart docker',
+			"docker run --rm -v /root/data:/data alpine sh -c 'echo x > /data/dump'"
+		];
+		expect(writtenBy(...lines)).toEqual([]);
+		expect(play.world.view.commands.slice(-lines.length).map(({ code }) => code)).toEqual(lines.map(() => 0));
+		expect(read(play, 'data/dump')).toBe('x\n');
+	});
+});
+
+describe('a copy', () => {
+	const COPY = { machine: 'mgr1', path: '/root/compose.yaml.mine' };
+	const offered = (play: TerminalPlay): string[] =>
+		copiesOnOffer(play.world.recording(), [finale.steps[1]!.id]).map(({ path }) => path);
+	const restart = (play: TerminalPlay): TerminalPlay => {
+		const again = play.restartStep();
+		copy(play, again);
+		return again;
+	};
+	const first = TerminalPlay.at(finale, 1);
+	save(first, stackFile('db'));
+
+	it.each(['mv', 'cp'])('survives a second restart after %s has put it back', (program) => {
+		const play = restart(first);
+		type(play, `${program} compose.yaml.mine compose.yaml`);
+		const again = restart(play);
+		expect(read(again, COPY.path)).toBe(stackFile('db'));
+		expect(offered(again)).toEqual([COPY.path]);
+	});
+
+	it("is on offer until it's brought back, and doesn't replace newer work without a copy of that", () => {
+		const play = restart(first);
+		const press = (path: string): unknown =>
+			playNow(bringBack({ ...COPY, path }, finale, play.world.fileChanges(), play.machines));
+		expect(offered(play.copy() as TerminalPlay)).toEqual([COPY.path]);
+		expect(copiesOnOffer(play.world.recording(), [finale.steps[2]!.id])).toEqual([]);
+		press(COPY.path);
+		expect([read(play), offered(play)]).toEqual([stackFile('db'), []]);
+		save(play, '# Newer\n');
+		press(COPY.path);
+		expect([read(play), offered(play)]).toEqual([stackFile('db'), [`${COPY.path}2`]]);
+		expect(read(play, `${COPY.path}2`)).toBe('# Newer\n');
+	});
+});
 
 describe("a trouble box's way back", () => {
 	it.each<[string, (play: TerminalPlay, text: string) => unknown]>([

@@ -2,8 +2,9 @@
 <script lang="ts">
 	import { changesSince, type LearnerAction } from '../../../core/lesson/guide/learner-actions.ts';
 	import { writtenSince } from '../../../core/lesson/guide/own-files.ts';
-	import { writtenPaths } from '../../../core/lesson/script/command-effects.ts';
 	import type { Problem, UserInput } from '../../../core/view/diagnosis/problem.ts';
+	import type { FileChange } from '../../../core/world/file-changes.ts';
+	import { isSameLocation } from '../../../core/world/file-inputs.ts';
 	import { problemText, quote, quoteApart } from '../../../languages/narration/problem-text.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -50,19 +51,23 @@
 	/** Quotes an input, with its time if the learner has entered the same one more than once. */
 	const name = (one: { text: string; t: number }): string =>
 		quoteApart(one, session.facts.present.timeline.moments, t!);
+	let fileChanges = $state.raw<readonly FileChange[]>([]);
+	$effect(() => {
+		if (!input) return;
+		// A failure means that the simulation has stopped or been replaced, and this note is about to go.
+		session.files.changes().then(
+			(all) => (fileChanges = all),
+			() => {}
+		);
+	});
 	let undone = $derived.by(() => {
 		if (!input || !t) return '';
 		const since = backTo ?? input.t;
-		const { present } = session.facts;
-		const inputs = session.files.saveCount > 0 || session.files.hasSaved ? session.inputs : [];
-		const written = writtenSince(since, {
-			inputs,
-			commands: present.cluster.commands,
-			lesson: session.initial?.lesson
-		});
+		const written = writtenSince(since, fileChanges, session.initial?.lesson);
 		const names = new Set(written.map(({ path }) => path.split('/').at(-1)!));
-		const isEdit = ({ command }: LearnerAction): boolean =>
-			!!command && !command.hasWritten && writtenPaths(command.line).some((path) => names.has(path.split('/').at(-1)!));
+		const kept = fileChanges.filter((change) => written.some((place) => isSameLocation(place, change)));
+		const writers = new Set(kept.flatMap(({ commands }) => commands.map(({ id }) => id)));
+		const isEdit = ({ command }: LearnerAction): boolean => !!command && !command.hasWritten && writers.has(command.id);
 		return t.undoes(changes.filter((one) => !isEdit(one)).map(name)) + t.keeps([...names].map(quote), isInFiles);
 	});
 

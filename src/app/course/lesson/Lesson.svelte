@@ -6,6 +6,8 @@
 	import { tick, untrack, type Snippet } from 'svelte';
 	import { nameOf, textAttributes } from '../../../core/locale/language-tags.ts';
 	import { checksOf, solutionOf, type Block } from '../../../core/lesson/lesson-types.ts';
+	import { isCopy } from '../../../core/lesson/guide/copy-names.ts';
+	import { isFileInput } from '../../../core/world/file-inputs.ts';
 	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { resolveMarkLink } from '../../simulation/session/highlights.ts';
@@ -18,7 +20,7 @@
 	import { allowsNextCard, isObstacle } from '../../../core/lesson/guide/finding.ts';
 	import Goals from './goals/Goals.svelte';
 	import LessonFoot from './navigation/LessonFoot.svelte';
-	import { ENDING, INCIDENT, LESSON_EXTRAS } from './lazy.ts';
+	import { ENDING, INCIDENT, KEPT_FILES, LESSON_EXTRAS } from './lazy.ts';
 	import { highlightFromText } from './highlight-from-text.ts';
 	import { useNarrow } from './narrow.ts';
 	import Prose from './Prose.svelte';
@@ -60,6 +62,8 @@
 	let sideTrip = $derived(
 		lessonNav.isPractice || lessonNav.route.includes(lessonNav.step + 1) ? undefined : lesson.steps[lessonNav.step + 1]
 	);
+	let savedInputs = $derived(session.files.inputsAtLastSave);
+	let keptFiles = $derived(savedInputs.some((input) => isFileInput(input) && isCopy(input)) && KEPT_FILES.current);
 	// `pane` and `heading` become null on unmount, which can happen during any `await`.
 	let pane: HTMLElement | null;
 	let heading: HTMLElement | null;
@@ -226,6 +230,7 @@
 				<Icon name="chevron-right" size={18} />{t.skipped}
 			</p>{/if}
 		{#if !frame?.isWatched && !incident}<StepStatus {session} />{/if}
+		{#if keptFiles && !frame?.isWatched}<keptFiles.default {session} inputs={savedInputs} />{/if}
 		<article lang={lesson.language}>
 			{#if lessonNav.step === 0 && lesson.intro}<Prose html={lesson.intro} />{/if}
 			<StepBlocks

@@ -19,6 +19,8 @@ export class PostState extends EmbedState {
 	override readonly isPost = true;
 	/** The lab whose changes are saved. It's undefined during a reset, so that the old cluster doesn't come back. */
 	private savedLab: Lab | undefined;
+	/** How many changes that must be saved as a whole are in progress. */
+	private holds = 0;
 	private saveTimer: ReturnType<typeof setTimeout> | undefined;
 
 	/** @param json the `post` query parameter of the frame's URL */
@@ -45,7 +47,7 @@ export class PostState extends EmbedState {
 	override saveInHost(): void {
 		clearTimeout(this.saveTimer);
 		this.saveTimer = undefined;
-		const lab = this.savedLab && writeLab(this.savedLab.session, this.savedLab.memory);
+		const lab = this.holds === 0 && this.savedLab && writeLab(this.savedLab.session, this.savedLab.memory);
 		if (lab) this.emit({ type: 'save', lab });
 	}
 
@@ -87,6 +89,14 @@ export class PostState extends EmbedState {
 		const { session } = (this.savedLab = lab);
 		session.onChange = () => {
 			if (session.isTouched) this.saveTimer ??= setTimeout(() => this.saveInHost(), SAVE_DELAY_MS);
+		};
+		session.holdSaves = () => {
+			this.saveInHost();
+			this.holds++;
+			return () => {
+				this.holds--;
+				this.saveInHost();
+			};
 		};
 		// Save after an input's effects too, or the next visit would begin in the middle of the last command.
 		session.facts.watch((events) => {

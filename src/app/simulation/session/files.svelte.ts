@@ -54,6 +54,13 @@ export class OpenFiles {
 		private readonly writeFile: (place: FileLocation, text: string) => Promise<SaveFailure | undefined>
 	) {}
 
+	/** The session's inputs, or none if it hasn't saved a file. Readers are updated after each save, and in each new branch. */
+	get inputsAtLastSave(): Session['inputs'] {
+		const { session } = this;
+		void [session.initial, this.saveCount];
+		return session.phase === 'live' && this.hasSaved ? session.inputs : [];
+	}
+
 	/**
 	 * Calls `watcher` whenever a file may have changed.
 	 * @returns a function that unsubscribes
@@ -67,6 +74,12 @@ export class OpenFiles {
 	list(machine: string) {
 		this.subscribe();
 		return this.session.call('listFiles', machine, this.session.facts.pastView?.t);
+	}
+
+	/** Returns the changes to all files up to the present. An effect that calls this reruns when there may be more. */
+	changes() {
+		this.subscribe();
+		return this.session.call('fileChanges');
 	}
 
 	/**

@@ -136,6 +136,8 @@ export class Session {
 	actionCount = $state(0);
 	/** Called after a change that needs to be saved. */
 	onChange: () => void = () => {};
+	/** Saves the session, and then doesn't save it until the result is called. See `inOneStep`. */
+	holdSaves: () => () => void = () => () => {};
 	/** Returns the index of the first step that the learner can see. Only an embed hides earlier ones. */
 	firstStep: () => number = () => 0;
 	/** Called with the bug or the refusal that ended an action for which nobody waits. */
@@ -373,6 +375,16 @@ export class Session {
 	changed(isTouched = true): void {
 		this.isTouched ||= isTouched;
 		this.onChange();
+	}
+
+	/** Runs a change that has several parts. Storage has the session as it was before, until all of them are done. */
+	async inOneStep<T>(change: () => Promise<T>): Promise<T> {
+		const release = this.holdSaves();
+		try {
+			return await change();
+		} finally {
+			release();
+		}
 	}
 
 	/** Shows the present again. */

@@ -52,6 +52,7 @@ export function createWorld(recording: Recording): WorldApi {
 		browse: (request, done) => world.browse(request, done),
 		writeFile: (machine, path, text, done) => world.writeFile(machine, path, text, done),
 		readFile: (machine, path) => world.readFile(machine, path),
+		fileChanges: () => world.fileChanges(),
 		disk: (machine) => diskOf(world.machine(machine)),
 		sendVisitors: (order) => world.sendVisitors(order),
 		fault: (text) => world.fault(text),

@@ -13,6 +13,7 @@ import type { TestFailure } from '../../../core/lesson/run/test-step.ts';
 import type { Chip, ChipRequest } from '../../../core/world/chips.ts';
 import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
+import type { FileChange } from '../../../core/world/file-changes.ts';
 import { HOME, type FileLocation } from '../../../core/world/file-inputs.ts';
 import { filesIn, peekFile, type SaveFailure, type FileContent } from '../../../core/world/machine-files.ts';
 import { withRetry } from '../../ui/loading/retry.ts';
@@ -243,6 +244,11 @@ export class Driver {
 	async listFiles(machine: string, at?: number): Promise<{ folder: string; paths: string[] }> {
 		const { files, folder } = (await this.timeTravel.worldAt(at)).disk(machine);
 		return { folder, paths: [...new Set([...filesIn(files, folder), ...filesIn(files, HOME)])] };
+	}
+
+	/** Returns the changes to the machines' files up to the present. */
+	async fileChanges(): Promise<FileChange[]> {
+		return (await this.timeTravel.worldAt()).fileChanges();
 	}
 
 	/** Returns true if a machine's terminal is waiting for a command. Commands started with `run` are ignored. */

@@ -5,6 +5,7 @@ import type { Sim } from '../../../core/sim/sim.ts';
 import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { VisitorsRequest } from '../../../core/world/outside/visitors-args.ts';
 import type { PageRequest, PageResult, World } from '../../../core/world/world.ts';
+import type { FileChange } from '../../../core/world/file-changes.ts';
 import type { Disk, SaveFailure } from '../../../core/world/machine-files.ts';
 import type { RunResult } from './protocol.ts';
 
@@ -32,6 +33,7 @@ export interface WorldApi {
 	browse(request: PageRequest, done: (result: PageResult) => void): void;
 	writeFile(machine: string, path: string, text: string, done?: (refusal: SaveFailure | undefined) => void): void;
 	readFile(machine: string, path: string): string | undefined;
+	fileChanges(): FileChange[];
 	/** Returns a machine's disk, which must only be read. */
 	disk(machine: string): Disk;
 	sendVisitors(order: VisitorsRequest): void;

@@ -60,7 +60,7 @@ export async function loadWorldFactory({
 				watch?.watchFiles(lesson, world, filesOf)
 			);
 			runner.lostFiles = new LostFiles(world, lesson, filesOf);
-			runner.explain = (goal) => explain?.(runner, goal, (machine, path) => world.readFile(machine, path)) ?? {};
+			runner.explain = (goal) => explain?.(runner, goal, world) ?? {};
 			if (!explain)
 				void afterFirstCommand(world, preloading)
 					.then(loadExplanations)

@@ -22,6 +22,7 @@ export class Autosaver {
 	/** The crash marker that is currently stored for this session. */
 	private risk: number | undefined;
 	private readonly pairedIds: string[] = [];
+	private holds = 0;
 
 	/**
 	 * @param id the ID of the saved session to continue, by default a new ID
@@ -51,6 +52,16 @@ export class Autosaver {
 		this.timer ??= setTimeout(() => this.saveNow(), SAVE_DELAY_MS);
 	}
 
+	/** Saves, and then doesn't save again until the result is called. Holds can be nested. */
+	hold(): () => void {
+		this.saveNow();
+		this.holds++;
+		return () => {
+			this.holds--;
+			this.saveNow();
+		};
+	}
+
 	stop(): void {
 		clearTimeout(this.timer);
 		this.timer = undefined;
@@ -59,7 +70,7 @@ export class Autosaver {
 	/** Saves immediately, even without changes, since virtual time may have advanced. */
 	saveNow(): void {
 		this.stop();
-		const state = this.state();
+		const state = this.holds === 0 && this.state();
 		if (!state) return;
 		const { worlds, risk } = this;
 		const stored = worlds.get(this.id);

@@ -42,9 +42,9 @@ export class TerminalPlay extends LessonPlay {
 
 	/** Like `undo`, but saves the learner's files again, as a trouble box's way back does. */
 	goBack(until: number): TerminalPlay {
-		const work = { inputs: this.world.recording().inputs, commands: this.world.view.commands, lesson: this.lesson };
+		const written = writtenSince(until, this.world.fileChanges(), this.lesson);
 		const play = this.undo(until);
-		playNow(saveAgain(playNow(readFiles(writtenSince(until, work), this.machines)), play.machines));
+		playNow(saveAgain(playNow(readFiles(written, this.machines)), play.machines));
 		return play;
 	}
 

@@ -1,4 +1,5 @@
 import type { ClusterView } from '../../view/cluster.ts';
+import type { FileChange } from '../../world/file-changes.ts';
 import { faultOf, solutionOf, type Action, type Check, type Lesson, type Step } from '../lesson-types.ts';
 import { onlyLooks } from '../script/command-effects.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
@@ -26,6 +27,8 @@ export interface GoalAttempt {
 	since: number;
 	/** Returns a file's text. Returns undefined if it doesn't exist, and on real machines. */
 	readFile(machine: string, path: string): string | undefined;
+	/** Returns the changes to the machines' files. There are none on real machines. */
+	fileChanges(): FileChange[];
 }
 
 const puzzles = new WeakMap<Step, boolean>();

@@ -11,7 +11,11 @@ import { slipIn } from './slips.ts';
 export type Explanation = Pick<CheckResult, 'found' | 'isSlip' | 'noteKind'>;
 
 /** Explains a goal of the runner's current step. Says nothing until the learner has tried to reach it. */
-export function explainGoal(runner: LessonRunner, goal: number, readFile: GoalAttempt['readFile']): Explanation {
+export function explainGoal(
+	runner: LessonRunner,
+	goal: number,
+	disks?: Pick<GoalAttempt, 'readFile' | 'fileChanges'>
+): Explanation {
 	const { lesson, step, view } = runner;
 	const state = runner.state.steps[runner.state.current]!;
 	const last = view.commands.at(-1);
@@ -19,7 +23,17 @@ export function explainGoal(runner: LessonRunner, goal: number, readFile: GoalAt
 	const since = shownAt(step, state, goal);
 	const check = checksOf(step)[goal]!;
 	const secrecy = secrecyOf(lesson, step);
-	const attempt = { lesson, step, check, secrecy, ...runner.snapshots(), view, since: since / 1000, readFile };
+	const attempt: GoalAttempt = {
+		lesson,
+		step,
+		check,
+		secrecy,
+		...runner.snapshots(),
+		view,
+		since: since / 1000,
+		readFile: (machine, path) => disks?.readFile(machine, path),
+		fileChanges: () => disks?.fileChanges() ?? []
+	};
 	const slip = slipIn(attempt);
 	if (slip) return { found: slip, isSlip: true, ...(slip.removes && { noteKind: 'removes' }) };
 	const commands = view.commands.filter(({ at }) => at >= since);

@@ -60,10 +60,12 @@ export function* tryBlame(trial: Trial, present: TestWorld, copyWorld: WorldCopi
 		!visited && present.runner.lesson.steps[i]!.isSideTrip ? i : []
 	);
 	const route = [...present.runner.lesson.steps.keys()].filter((i) => i <= trial.step && !passedOver.includes(i));
-	const work = { inputs: recording.inputs, commands, lesson: present.runner.lesson };
-	const files = yield* readFiles(writtenSince(0, work), present.machines);
+	const changes = present.machines.fileChanges();
+	const files = yield* readFiles(writtenSince(0, changes, present.runner.lesson), present.machines);
 	const filesSince = (t: number): OwnFile[] =>
-		writtenSince(t, work).flatMap((place) => files.filter((file) => isSameLocation(file, place)));
+		writtenSince(t, changes, present.runner.lesson).flatMap((place) =>
+			files.filter((file) => isSameLocation(file, place))
+		);
 	const isBlocked = invariant !== undefined || trial.isStuck === true || !(yield* canFinish(present, route, copyWorld));
 	if (!isBlocked && !trial.mattersLater) return { is: 'harmless' };
 	const before = (t: number): Play<TestWorld> =>

@@ -19,7 +19,7 @@ const EFFECT_MS = 40_000;
  */
 export function* tryCauses(
 	problems: readonly Problem[],
-	present: Pick<TestWorld['machines'], 'cluster' | 'recording' | 'readFile' | 'writeFile'>,
+	present: Pick<TestWorld['machines'], 'cluster' | 'recording' | 'readFile' | 'writeFile' | 'fileChanges'>,
 	copyWorld: WorldCopier
 ): Play<Problem[]> {
 	const recording = present.recording();
@@ -32,7 +32,7 @@ export function* tryCauses(
 		for (const problem of suspects.slice(0, MAX_SUSPECTS)) {
 			const action = lastUndoableAction(recording, commands, suspectOf(problem)!.t);
 			if (!action) continue;
-			const files = yield* readFiles(writtenSince(action.t, { inputs: recording.inputs, commands }), present);
+			const files = yield* readFiles(writtenSince(action.t, present.fileChanges()), present);
 			const copy = yield* replay(rewoundTo(recording, action), copyWorld);
 			yield* saveAgain(files, copy.machines);
 			yield* showSymptom(problem.chain[0]!, copy, visitors.has(problem.chain[0]!.name));

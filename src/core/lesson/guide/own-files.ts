@@ -1,60 +1,30 @@
 // Keeps the files that a learner wrote when the page goes back in time, or runs a solution for them.
-import type { CommandView } from '../../view/cluster.ts';
-import {
-	fullPath,
-	HOME,
-	isFileInput,
-	isSameLocation,
-	locationKey,
-	type FileLocation
-} from '../../world/file-inputs.ts';
-import type { Input } from '../../world/recording.ts';
+import type { FileChange } from '../../world/file-changes.ts';
+import { fullPath, isSameLocation, locationKey, withWholeFiles, type FileLocation } from '../../world/file-inputs.ts';
+import type { Recording } from '../../world/recording.ts';
 import { applyChange } from '../files/apply-change.ts';
 import { solutionOf, type Lesson } from '../lesson-types.ts';
 import type { Machines, Play } from '../run/player.ts';
-import { programsIn, writtenPaths } from '../script/command-effects.ts';
+import { entersStep } from '../run/test-marks.ts';
 import { hasCommand } from '../script/same-command.ts';
+import { copyName, isCopy, originalOf } from './copy-names.ts';
 
 export interface OwnFile extends FileLocation {
 	text: string;
 }
 
-/** A copy of one of the learner's files. `original` is the path that it had. */
-export interface FileCopy extends OwnFile {
-	original: string;
-}
-
-/** What the learner has done. The lesson is missing in the sandbox. */
-export interface Work {
-	inputs: readonly Input[];
-	commands: readonly CommandView[];
-	lesson?: Lesson | undefined;
-}
-
 export type Disks = Pick<Machines, 'readFile' | 'writeFile'>;
 
-/** The ending of a copy's name. It follows the extension, so that no `*.conf` includes the copy. */
-const COPY_ENDING = '.mine';
-const isCopy = ({ path }: FileLocation): boolean => /\.mine\d*$/.test(path);
-
 /**
- * Returns where the learner may have written since a virtual time, in the editor or with a command of their own. The
- * trace doesn't have a command's folder, so a relative path is listed for each folder that the terminal has been in.
+ * Returns the files that have changed since a virtual time, unless only the lesson's own commands were running then.
+ * @param lesson undefined in a sandbox
  */
-export function writtenSince(since: number, { inputs, commands, lesson }: Work): FileLocation[] {
+export function writtenSince(since: number, changes: readonly FileChange[], lesson?: Lesson): FileLocation[] {
 	const cards = (lesson?.steps ?? []).flatMap(solutionOf);
-	const places: FileLocation[] = inputs.filter(isFileInput).filter(({ t }) => t >= since);
-	const visited = new Map<string, string[]>();
-	for (const { machine, line, at } of commands) {
-		const folders = visited.get(machine) ?? [HOME];
-		visited.set(machine, folders);
-		for (const { name, args } of programsIn(line))
-			if (name === 'cd') folders.push(fullPath(args.at(-1) ?? HOME, folders.at(-1)));
-		if (at < since || hasCommand(cards, line)) continue;
-		for (const path of writtenPaths(line))
-			for (const folder of new Set(folders)) places.push({ machine, path: fullPath(path, folder) });
-	}
-	return [...new Map(places.map(({ machine, path }) => [locationKey({ machine, path }), { machine, path }])).values()];
+	const own = changes.filter(
+		({ t, commands }) => t >= since && (commands.length === 0 || commands.some(({ line }) => !hasCommand(cards, line)))
+	);
+	return [...new Map(own.map(({ machine, path }) => [locationKey({ machine, path }), { machine, path }])).values()];
 }
 
 /** Reads the text files among some places. */
@@ -83,24 +53,64 @@ export function* saveAgain(files: readonly OwnFile[], disks: Disks): Play<OwnFil
  * Earlier copies are saved under their names.
  * @param files the learner's files, as they were read beforehand
  */
-export function* keepCopies(files: readonly OwnFile[], lesson: Lesson, disks: Disks): Play<FileCopy[]> {
+export function* keepCopies(files: readonly OwnFile[], lesson: Lesson, disks: Disks): Play<OwnFile[]> {
 	yield* saveAgain(files.filter(isCopy), disks);
-	const copies: FileCopy[] = [];
+	const copies: OwnFile[] = [];
 	for (const file of files.filter((one) => !isCopy(one))) {
 		const { machine, text } = file;
 		const present = yield* disks.readFile(machine, file.path);
 		if (text.trim() === '' || lessonVersions(lesson, file, present).includes(text)) continue;
 		const path = yield* copyPath(file, disks);
-		yield* saveAgain([{ machine, path, text }], disks);
-		copies.push({ machine, path, text, original: file.path });
+		// Save it even if it's there already, because the copy that was saved last is the one on offer.
+		yield* disks.writeFile(machine, path, text);
+		copies.push({ machine, path, text });
 	}
 	return copies;
+}
+
+/**
+ * Puts a copy's text back into the file that it was made of. If the learner has written other text there since, that
+ * gets a copy first.
+ * @returns the reason if the file can't be saved
+ */
+export function* bringBack(
+	copy: FileLocation,
+	lesson: Lesson,
+	changes: readonly FileChange[],
+	disks: Disks
+): Play<string | undefined> {
+	const { machine, path } = originalOf(copy);
+	const text = yield* disks.readFile(machine, copy.path);
+	const present = yield* disks.readFile(machine, path);
+	if (text === undefined || text === present) return undefined;
+	const isOwn = writtenSince(0, changes, lesson).some((place) => isSameLocation(place, { machine, path }));
+	if (isOwn && present?.trim() && !lessonVersions(lesson, { machine, path }, undefined).includes(present)) {
+		const refusal = yield* disks.writeFile(machine, yield* copyPath({ machine, path, text: present }, disks), present);
+		if (refusal) return refusal;
+	}
+	return yield* disks.writeFile(machine, path, text);
+}
+
+/** Returns the copies that were saved in one of `steps`, and haven't been brought back since. A file only has its latest one. */
+export function copiesOnOffer(
+	{ inputs, cluster }: Pick<Recording, 'inputs' | 'cluster'>,
+	steps: readonly string[]
+): FileLocation[] {
+	const offered = new Map<string, OwnFile>();
+	let current = '';
+	for (const input of withWholeFiles(inputs, cluster)) {
+		if (entersStep(input)) current = input.step;
+		if (input.type !== 'file') continue;
+		if (isCopy(input) && steps.includes(current)) offered.set(locationKey(originalOf(input)), input);
+		else if (offered.get(locationKey(input))?.text === input.text) offered.delete(locationKey(input));
+	}
+	return [...offered.values()].map(({ machine, path }) => ({ machine, path }));
 }
 
 /** Returns the first name for a copy that's free, or that already has the text. */
 function* copyPath({ machine, path, text }: OwnFile, disks: Disks): Play<string> {
 	for (let n = 1; ; n++) {
-		const candidate = `${path}${COPY_ENDING}${n > 1 ? n : ''}`;
+		const candidate = copyName(path, n);
 		if (((yield* disks.readFile(machine, candidate)) ?? text) === text) return candidate;
 	}
 }

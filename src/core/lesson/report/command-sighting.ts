@@ -5,7 +5,7 @@ import { STRING_LITERAL } from '../expressions/limits.ts';
 import type { LessonCommand } from '../lesson-types.ts';
 import { TIMED_OUT } from '../run/player.ts';
 import type { TestFacts, TimedResult } from '../run/test-goal.ts';
-import { programsIn, writtenPaths } from '../script/command-effects.ts';
+import { programsIn, redirectsToFile } from '../script/command-effects.ts';
 import type { ProgramFacts } from '../snapshot/programs.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
 import { programsOf, scriptIn } from './deeds.ts';
@@ -79,7 +79,7 @@ function culpritOf(part: string, commands: readonly Command[], scene: Scene): Co
 		return words.length > 3 && one.action.text.includes(words) && !outputOf(one).includes(text);
 	};
 	const echoing = commands.filter(
-		({ action: { text } }) => programsIn(text).some(({ name }) => name === 'echo') && writtenPaths(text).length === 0
+		({ action: { text } }) => programsIn(text).some(({ name }) => name === 'echo') && !redirectsToFile(text)
 	);
 	return (
 		echoing.find((one) => texts.some((text) => owes(one, text))) ??

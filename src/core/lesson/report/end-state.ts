@@ -47,7 +47,8 @@ export function endStateOf(check: Check, runner: LessonRunner, from: number): En
 		before,
 		view,
 		since: from / 1000,
-		readFile: () => undefined
+		readFile: () => undefined,
+		fileChanges: () => []
 	});
 	if (!fact) return undefined;
 	// An incident's settings are its secret, even if a test's deploy has changed them.

@@ -1,4 +1,5 @@
 import type { SeenEvent } from '../../view/cluster.ts';
+import type { FileChange } from '../../world/file-changes.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { RunResult, World } from '../../world/world.ts';
 import { solutionOf, type Lesson, type LessonCommand } from '../lesson-types.ts';
@@ -24,7 +25,7 @@ export class WorldMachines implements Machines {
 	constructor(
 		private readonly world: Pick<
 			World,
-			'sim' | 'view' | 'run' | 'fault' | 'enterStep' | 'readFile' | 'writeFile' | 'recording'
+			'sim' | 'view' | 'run' | 'fault' | 'enterStep' | 'readFile' | 'writeFile' | 'fileChanges' | 'recording'
 		>,
 		private readonly limitMs = COMMAND_LIMIT_MS
 	) {}
@@ -44,6 +45,10 @@ export class WorldMachines implements Machines {
 
 	recording(): Recording {
 		return this.world.recording();
+	}
+
+	fileChanges(): FileChange[] {
+		return this.world.fileChanges();
 	}
 
 	/** Enters a lesson step. This is recorded as an input, so that replays enter the step too. */

@@ -53,21 +53,17 @@ export const programsIn = memoized((line: string): { name: string; args: string[
 	return programs;
 });
 
-/** Returns the paths that a line may write text to, with a redirection, `tee` or `sed -i`. */
-export const writtenPaths = memoized((line: string): string[] => {
-	const paths = programsIn(line).flatMap(({ name, args }) => {
-		const operands = args.filter((word) => !word.startsWith('-'));
-		if (name === 'tee') return operands;
-		// The first operand of sed is its script.
-		return name === 'sed' && args.some((word) => /^(?:-[a-zA-Z]*i|--in-place)/.test(word)) ? operands.slice(1) : [];
-	});
+/** Returns true if a line redirects some of its output to a file. */
+export function redirectsToFile(line: string): boolean {
+	let isRedirected = false;
 	const visit = (node: SyntaxNode): void => {
-		if (node.type === 'Redirect' && /^&?>[>|]?$/.test(node.operator) && node.target) paths.push(node.target.value);
+		if (node.type === 'Redirect' && /^&?>[>|]?$/.test(node.operator))
+			isRedirected ||= !node.target?.value.startsWith('/dev/');
 		forEachChild(node, visit);
 	};
 	visit(parse(line));
-	return paths.filter((path) => !path.startsWith('/dev/'));
-});
+	return isRedirected;
+}
 
 /**
  * Returns true if a line only needs a docker client, so that it does the same on any computer whose client points at the

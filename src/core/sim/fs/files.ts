@@ -346,6 +346,7 @@ export class Files {
 	setContent(file: FileInode, content: string): void {
 		const added = content.length - file.content.length;
 		file.content = content;
+		file.writer = this.filesystem;
 		this.touchInode(file);
 		file.filesystem.grow(added);
 	}
@@ -496,6 +497,7 @@ export class Files {
 
 	private touchInode(inode: Inode, mtimeMs = this.filesystem.clock.wallMs): void {
 		inode.mtimeMs = mtimeMs;
+		inode.filesystem.revision++;
 		this.changed.notifyAll();
 		inode.filesystem.changed.notifyAll();
 	}

@@ -18,6 +18,8 @@ export interface InodeHead extends Owner {
 export interface FileInode extends InodeHead {
 	readonly kind: 'file';
 	content: string;
+	/** The root filesystem of the machine or container that last wrote the file, which may only have it mounted. */
+	writer?: Filesystem;
 	/** Called when the file is unlinked or renamed. */
 	onRemoved?: () => void;
 }
@@ -57,6 +59,8 @@ export const INODE_SIZE = 4096;
 export class Filesystem {
 	/** Notified whenever a file's content or a directory entry changes. */
 	readonly changed = new WaitQueue();
+	/** Counts those changes. */
+	revision = 0;
 	space: Space = { filledBy: undefined };
 	root: DirectoryInode;
 	/** The size limit of a tmpfs in bytes, or undefined if there is none. */

@@ -37,6 +37,17 @@ const stored = (lesson = ''): string[] =>
 		.map((keys) => keys.join(''))
 		.sort();
 
+it('stores a change with several parts only once it is complete', () => {
+	const { keeper, type } = openTab();
+	type('a');
+	const [outer, inner] = [keeper.hold(), keeper.hold()];
+	type('b');
+	inner();
+	expect(stored()).toEqual(['a']);
+	outer();
+	expect(stored()).toEqual(['ab']);
+});
+
 it('keeps what two tabs have done, in whichever order they store it', () => {
 	for (const order of ['ab', 'ba', 'aab', 'abab', 'baab']) {
 		for (const { id } of worlds.of('')) worlds.remove(id);

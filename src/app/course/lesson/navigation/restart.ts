@@ -1,8 +1,7 @@
 import type { Blame } from '../../../../core/lesson/guide/finding.ts';
 import { OWN_WORK } from '../../../simulation/autoplay/lazy.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
-import type { KeptWork } from '../../../state/lesson-navigator.svelte.ts';
-import { copiesText } from '../../../state/notices.svelte.ts';
+import type { WayBack } from '../../../state/lesson-navigator.svelte.ts';
 
 /** Restarts the machines, and plays our solutions up to a step. A notice lets the learner undo that. */
 export async function restartAt(app: AppState, index: number): Promise<void> {
@@ -29,29 +28,32 @@ export async function goBackTo(app: AppState, blame: Blame, title: string): Prom
 	const { goBack } = await OWN_WORK.request();
 	const { id } = time.branches.current;
 	const show = (index: number): void => lessonNav.showStep((lessonNav.targetStep = index), 'replace');
-	if (blame.step !== step) show(blame.step);
+	const isRewound = await lessonNav.inOneStep(() => {
+		if (blame.step !== step) show(blame.step);
+		return goBack(session, blame.backTo);
+	});
 	// Clusters that several labs share can't be rewound.
-	if (!(await goBack(session, blame.backTo))) return restartAt(app, step);
+	if (!isRewound) return restartAt(app, step);
 	const left = time.branches.others.find((branch) => branch.id === id);
 	if (lessonNav.session !== session || !left) return;
 	if (blame.step < step && lessonNav.guide.canLeave) await lessonNav.goToStep(lessonNav.nextIndex!);
-	offerBranch(app, { copies: [], goBack: () => time.switchTo(left).then(() => show(step)) }, title);
+	offerBranch(app, () => lessonNav.inOneStep(() => time.switchTo(left).then(() => show(step))), title);
 }
 
-/** Shows a notice that names the copies of the learner's files, with a button that returns to the branch that they've left. */
-function offerBranch({ notices, settings }: AppState, { copies, goBack }: KeptWork, title?: string): void {
-	if (!goBack && copies.length === 0) return;
-	const { kept, copied } = settings.t.step;
+/** Shows a notice with a button that returns to the branch that the learner has left. */
+function offerBranch({ notices, settings }: AppState, goBack: WayBack, title?: string): void {
+	if (!goBack) return;
+	const { kept } = settings.t.step;
 	const run = (): void => {
 		notices.note = undefined;
-		void goBack?.();
+		void goBack();
 	};
 	notices.note = {
 		tone: 'plain',
 		title: title ?? kept.title,
-		text: copiesText(copies, copied) || kept.text,
+		text: kept.text,
 		isAboutStep: true,
-		...(goBack && { action: { text: kept.back, run } })
+		action: { text: kept.back, run }
 	};
 }
 

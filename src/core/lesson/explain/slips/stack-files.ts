@@ -1,10 +1,10 @@
 // Stack files that are missing, invalid or not deployed, and deploys that have failed.
 import { absolutePath } from '../../../sim/fs/paths.ts';
-import { HOME } from '../../../world/file-inputs.ts';
+import { HOME, isSameLocation } from '../../../world/file-inputs.ts';
 import { applyChange } from '../../files/apply-change.ts';
 import { shortPath } from '../../files/file-names.ts';
 import { solutionOf } from '../../lesson-types.ts';
-import { onlyLooks, writtenPaths } from '../../script/command-effects.ts';
+import { onlyLooks } from '../../script/command-effects.ts';
 import { hasPrinted } from '../../snapshot/program-output.ts';
 import type { ProgramFacts } from '../../snapshot/programs.ts';
 import { spellingsOf } from '../../snapshot/spellings.ts';
@@ -128,13 +128,12 @@ function isEditedSinceDeploy(work: Work, machine: string, path: string): boolean
 		const file = now.files[name];
 		return !!file && !file.deployed && file.text !== before.files[name]?.text && file.since > (deployedAt ?? -1);
 	}
-	const isWritten = commands.some(
-		(one) =>
-			one.machine === machine &&
-			one.code === 0 &&
-			one.at / 1000 > (deployedAt ?? -1) &&
-			writtenPaths(one.line).some((written) => absolutePath(HOME, written) === path)
-	);
+	const since = commands.filter(({ code, at }) => code === 0 && at / 1000 > (deployedAt ?? -1)).map(({ id }) => id);
+	const isWritten = work
+		.fileChanges()
+		.some(
+			(change) => isSameLocation(change, { machine, path }) && change.commands.some(({ id }) => since.includes(id))
+		);
 	if (isWritten || deployedAt !== undefined) return isWritten;
 	// Edits of a file that no goal reads aren't tracked, but the step's own change shows in its text.
 	return solutionOf(step).some(
