@@ -128,6 +128,14 @@ export type Question =
 	| { type: 'join'; machines: string[] }
 	| { type: 'init'; machine: string };
 
+/** How far a block has got. It's saved with the cluster, so that the block can go on after a reload. */
+export interface BlockProgress {
+	/** The results of the actions that have ended. */
+	results: ActionResult[];
+	/** Set once the next action's command has been typed. `after` is how many commands the cluster had run until then. */
+	typed?: { machine: string; after: number };
+}
+
 /** What playback remembers from block to block. It's plain data, and is saved and reset with the cluster. */
 export interface PostMemory {
 	/** The real IDs by the post's. */

@@ -27,6 +27,7 @@
 	import Cluster from './Cluster.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import { enforceOptions, suspendWhileHidden } from './follow-host.svelte.ts';
+	import { takesWorkAlong } from './full-page.ts';
 	import Header from './Header.svelte';
 	import AreaTabs from './AreaTabs.svelte';
 	import Panel from './post/Panel.svelte';
@@ -94,7 +95,7 @@
 <svelte:window onkeydown={onkey} bind:innerWidth={width} bind:innerHeight={height} />
 
 {#snippet onward()}
-	<a class="button next" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}>
+	<a class="button next" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat} {@attach takesWorkAlong(app)}>
 		{t.fullPage}<Icon name="expand" size={14} />
 	</a>
 {/snippet}
@@ -106,7 +107,7 @@
 		<div class={['note', { bad: tone === 'bad' }]} role={action ? 'status' : 'alert'}>
 			<p><strong>{title}</strong> {text}</p>
 			{#if action}<button class="button small" onclick={action.run}>{action.text}</button>{/if}
-			<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => (notices.note = undefined)}>
+			<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => notices.dismiss()}>
 				<Icon name="cross" size={14} />
 			</button>
 		</div>

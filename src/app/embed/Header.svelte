@@ -4,6 +4,7 @@
 	import Icon from '../ui/icons/Icon.svelte';
 	import Logo from '../ui/icons/Logo.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
+	import { takesWorkAlong } from './full-page.ts';
 	import ResetButton from './ResetButton.svelte';
 	import ShareButton from './ShareButton.svelte';
 	import Steps from './Steps.svelte';
@@ -27,7 +28,13 @@
 			</button>{/if}
 	{:else if controls.has('reset') && !app.isGuest}<ResetButton />{/if}
 	{#if controls.has('share') && session}<ShareButton />{/if}
-	<a class="button ghost small" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}>
+	<a
+		class="button ghost small"
+		href={app.fullPageUrl}
+		target="_blank"
+		title={t.fullPageWhat}
+		{@attach takesWorkAlong(app)}
+	>
 		<Icon name="expand" /><span>{t.fullPage}</span>
 	</a>
 </header>

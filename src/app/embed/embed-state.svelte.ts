@@ -1,6 +1,6 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
-import type { PostMemory } from '../../post/post-types.ts';
+import type { BlockProgress, PostMemory } from '../../post/post-types.ts';
 import { findStep } from '../catalog/find-step.ts';
 import { VIEWS } from '../page/frame/lazy.ts';
 import { Settings } from '../settings/settings.svelte.ts';
@@ -38,6 +38,8 @@ export interface Lab {
 	tap: TerminalTap;
 	closed: AbortController;
 	memory: PostMemory;
+	/** How far the playing block has got, once it has changed anything. */
+	progress?: BlockProgress | undefined;
 }
 
 /** The `AppState` of an embed, which is limited to a sandbox or to a range of steps from one lesson. */
@@ -125,6 +127,7 @@ export class EmbedState extends AppState {
 		if (note && this.options.lesson && this.options.lesson !== this.lesson?.id)
 			this.problem = `${note.title} ${note.text}`.trim();
 		if (this.lesson?.incident) stopSharing();
+		if (this.options.state) this.protectState();
 		if (!this.session && !this.lessonNav.watch) await this.openSandbox();
 		// The first of the named diagrams is shown at the start, even if the first step names another one.
 		const [panel] = this.namedPanels;
@@ -212,6 +215,13 @@ export class EmbedState extends AppState {
 		await this.router.follow({ page: 'shared', link: this.options.state });
 		// Fall back to a sandbox if the link couldn't be opened. The router has already shown the error.
 		if (this.session === session) await this.openSandbox();
+		this.protectState();
+	}
+
+	/** Keeps Undo from taking apart the session that the `state` option has opened. */
+	private protectState(): void {
+		const { session } = this;
+		if (session?.initial) session.time.givenInputs = session.initial.recording.inputs.length;
 	}
 
 	protected openSandbox(): Promise<void> {

@@ -18,6 +18,7 @@ export interface LazyViews {
 	ofPage(page: Route['page']): readonly Lazy<object>[];
 	ofLesson(lesson: Lesson, step: number): readonly Lazy<object>[];
 	readonly classwork: Lazy<Classwork>;
+	readonly drill: Lazy<{ drillState: { readonly file: { text: string }; edit(text: string, name: string): void } }>;
 	readonly watch: Lazy<{ openWatch(app: AppState, id: string, step: string, isWanted: () => boolean): Promise<void> }>;
 }
 
@@ -45,6 +46,8 @@ export interface AppContext {
 	readonly offersWatch: boolean;
 	newSession(): Session;
 	closeSession(session: Session): void;
+	/** Offers the saved sessions that no longer fit a lesson. `lesson` is undefined if the course has dropped it. */
+	offerOutdated(id: string, lesson: Lesson | undefined): void;
 	/** Pauses the sandbox until the learner returns to it. */
 	leaveSandbox(): void;
 }

@@ -1,6 +1,6 @@
 import { createContext, tick } from 'svelte';
 import { isPuzzle } from '../../core/lesson/run/step-picture.ts';
-import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
+import { diagramsOf, type DiagramName, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import type { LanguageTag } from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
@@ -28,6 +28,7 @@ import { Visit } from './visit.svelte.ts';
 import { Workspace, type ShownStep } from './workspace.svelte.ts';
 
 const LINKS = new Lazy(() => import('./open-link.ts'));
+const OUTDATED = new Lazy(() => import('./outdated-sessions.ts'));
 const FOLLOW_STEP = new Lazy(() => import('./follow-step.ts'));
 
 /** The time that a slow computer needs to render a new page. */
@@ -201,6 +202,16 @@ export class AppState implements AppContext {
 	closeSession(session: Session): void {
 		this.sessions.delete(session);
 		session.close();
+	}
+
+	offerOutdated(id: string, lesson: Lesson | undefined): void {
+		const { lessonNav, saving } = this;
+		if (saving.worlds.of(id).every((world) => world.id === saving.lessonAutosaver?.id)) return;
+		OUTDATED.request().then(
+			({ offerOutdated }) => (!lesson || lessonNav.lesson?.id === id) && offerOutdated(this, id, lesson),
+			// The lazy loader shows its own notice.
+			() => {}
+		);
 	}
 
 	leaveSandbox(): void {

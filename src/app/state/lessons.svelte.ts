@@ -27,6 +27,9 @@ export class Lessons {
 	/** The ID of the saved session for which another tab's copy was already offered, so that it's only offered once. */
 	private otherTabOfferedFor: string | undefined;
 
+	/** The ID of the lesson that is about to open without its saved session. */
+	private startingOver: string | undefined;
+
 	constructor(private readonly app: AppContext) {}
 
 	/** Returns the ID of the most recently opened lesson. */
@@ -76,6 +79,7 @@ export class Lessons {
 		if (name && id !== name) notices.show(settings.t.step.lessonGone(name, lesson.title));
 		else if (stepName && !isNamed && !lesson.incident && !(lesson.project && seed))
 			notices.show(settings.t.step.gone(stepName, lesson.steps[index]!.title));
+		if (asked && id !== asked) this.app.offerOutdated(asked, undefined);
 		const wanted = stepName === '' || (lesson.project && seed) ? undefined : index;
 		await (known && lessonNav.session
 			? this.returnTo(lessonNav.session, wanted)
@@ -153,17 +157,33 @@ export class Lessons {
 		saving.saveProgress();
 	}
 
-	/** Restarts a lesson from its first step. Completed steps stay marked as done. */
+	/** Restarts a lesson from its first step, in a new session. Completed steps stay marked as done. */
 	async startOver(id: string): Promise<void> {
-		const { course, router, saving, lessonNav } = this.app;
-		const isOpen = lessonNav.lesson?.id === id && lessonNav.session !== undefined && !lessonNav.isPractice;
+		const { course, notices, router, saving, settings, lessonNav } = this.app;
+		const { lesson, session } = lessonNav;
+		const isOpen = lesson?.id === id && session !== undefined && !lessonNav.isPractice;
 		const steps = course.stepsOf(id).map((step) => step.id);
-		if (!isOpen) {
-			for (const world of saving.worlds.of(id)) saving.worlds.remove(world.id);
+		saving.leave(saving.lessonAutosaver);
+		const left = saving.worlds.of(id).find(({ isShared, outdated }) => !isShared && !outdated)?.id;
+		if (isOpen) saving.autosaveLesson(lesson, session, undefined, saving.lessonAutosaver?.isShared);
+		else {
+			this.startingOver = id;
 			saving.allProgress.clearAnswers(id, steps);
 		}
 		router.go({ page: 'lesson', lesson: id, step: steps[0] ?? '' });
-		if (isOpen) await lessonNav.playTo(0);
+		await (isOpen ? lessonNav.playTo(0) : router.arrived());
+		this.startingOver = undefined;
+		if (!left || lessonNav.lesson?.id !== id) return;
+		// Save the new session, or a reload would bring back the old one.
+		lessonNav.session?.changed();
+		const { title, text, back } = settings.t.step.kept;
+		notices.note ??= {
+			tone: 'plain',
+			title,
+			text,
+			isAboutStep: true,
+			action: { text: back, run: () => this.switchTo(left) }
+		};
 	}
 
 	/** Opens a recording of a lesson, at its last step. */
@@ -234,12 +254,15 @@ export class Lessons {
 		seed?: number
 	): Promise<void> {
 		const { course, saving, settings, lessonNav } = this.app;
-		const world = worldOfLesson(lesson, index, saving.worlds);
+		const world = this.startingOver === lesson.id ? undefined : worldOfLesson(lesson, index, saving.worlds);
+		this.startingOver = undefined;
 		const saved = world && hasVariants(lesson) && RECORDINGS.loaded?.loadSavedRecording(saving.worlds, world);
 		if (saved && course.canVary(lesson.id))
 			lesson = (await course.load(lesson.id, settings.lessonLanguage, seed ?? saved.seed)) ?? lesson;
 		const session = this.open(lesson);
-		if (world && (await this.continue(lesson, world, isCurrent, index))) return;
+		const resuming = world && this.continue(lesson, world, isCurrent, index);
+		this.app.offerOutdated(lesson.id, lesson);
+		if (resuming && (await resuming)) return;
 		if (lessonNav.lesson !== lesson) return;
 		const left = findStep(lesson, saving.progress?.step ?? '').index;
 		this.resumeAt = index === undefined && left > 0 ? left : undefined;
@@ -277,7 +300,7 @@ export class Lessons {
 		const desk = readUiState(saving.worlds.uiState(world));
 		saving.autosaveLesson(lesson, session, world);
 		session.notes.deserialize(desk.notes ?? {});
-		lessonNav.step = findStep(lesson, desk.step ?? '').index;
+		lessonNav.step = findStep(lesson, desk.step || (recording.inputs.findLast(entersStep)?.step ?? '')).index;
 		lessonNav.targetStep = index ?? lessonNav.step;
 		workspace.diagram.reset(desk.focus);
 		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });

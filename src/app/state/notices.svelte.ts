@@ -1,3 +1,8 @@
+interface NoticeAction {
+	text: string;
+	run: () => void;
+}
+
 export interface Notice {
 	tone: 'plain' | 'bad';
 	title: string;
@@ -5,7 +10,11 @@ export interface Notice {
 	/** True if the notice is dismissed when the learner leaves the step. */
 	isAboutStep?: boolean;
 	/** An optional button to show in the notice. */
-	action?: { text: string; run: () => void };
+	action?: NoticeAction;
+	/** A button to show after the first. */
+	secondAction?: NoticeAction;
+	/** Called if the learner closes the notice. */
+	onDismiss?: () => void;
 }
 
 /** Holds the notice that is shown at the top of the page. */
@@ -14,6 +23,11 @@ export class Notices {
 
 	show(title: string, isAboutStep = false): void {
 		this.note = { tone: 'plain', title, text: '', isAboutStep };
+	}
+
+	dismiss(): void {
+		this.note?.onDismiss?.();
+		this.note = undefined;
 	}
 
 	leaveStep(): void {

@@ -4,6 +4,7 @@ import { RecordingError, SWARMLAB_VERSION } from '../../core/world/recording.ts'
 import { EXAMPLE_LINK } from '../catalog/errors/addresses.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import { whyUnreadable } from '../work/saving/recording-file.ts';
+import { LAB_LINK } from '../work/saving/lab-handover.ts';
 import { isRemoteLesson } from '../routing/remote-lesson.ts';
 import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import { replayNote } from '../work/saving/replay-note.ts';
@@ -13,6 +14,7 @@ import { LessonChangedError, LessonMissingError, unpackSession, type SharedSessi
 import { LinkError, MAX_MEGABYTES, readLink } from '../work/links/link.ts';
 import { SHARE_TEXTS } from '../work/links/texts.ts';
 
+const LAB_WORK = new Lazy(() => import('./open-lab-work.ts'));
 const EXAMPLES = new Lazy(() => import('./open-error.ts'));
 
 /**
@@ -24,6 +26,11 @@ export async function sessionFrom(link: string, app: AppState): Promise<(() => P
 		// Ignore load failures here, because the lazy loader shows its own notice.
 		return EXAMPLES.request().then(
 			(part) => part.exampleSession(link.slice(EXAMPLE_LINK.length), app),
+			() => undefined
+		);
+	if (link.startsWith(LAB_LINK))
+		return LAB_WORK.request().then(
+			(part) => part.labSession(link.slice(LAB_LINK.length), app),
 			() => undefined
 		);
 	let lesson: Lesson | undefined;

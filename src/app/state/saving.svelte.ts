@@ -127,6 +127,8 @@ export class Saving {
 			// All lessons share one Session object, so a previous lesson's autosaver must not save the current lesson's
 			// state.
 			if (!own || (step && autosaver !== this.lessonAutosaver)) return undefined;
+			// Between two sessions of a lesson, the step is unknown. The one that's being left has just been saved.
+			if (session === lessonNav.session && !step) return undefined;
 			const preview = {
 				...own.desk.preview,
 				...(step && session.phase === 'live' && { step: lessonNav.guide.toPreview() })

@@ -28,6 +28,8 @@ export interface SavedWorld {
 	from?: string;
 	/** The IDs of the simulations of the same lesson or sandbox that other tabs had open at the same time, or that the learner left for Watch. */
 	twins?: string[];
+	/** Set if the simulation no longer fits its lesson. It stays on offer until the learner opens or dismisses it. */
+	outdated?: 'offered' | 'answered';
 }
 
 export const MAX_SANDBOXES = 10;
@@ -80,7 +82,7 @@ export class WorldStore {
 
 	saveRisk(id: string, reached: number | undefined): void {
 		if (reached === undefined) this.storage.remove(`risk.${id}`);
-		else this.write(id, `risk.${id}`, String(reached));
+		else this.write(this.get(id)?.lesson, `risk.${id}`, String(reached));
 	}
 
 	/** Saves a simulation, and evicts the oldest ones that exceed the limits. */
@@ -95,7 +97,7 @@ export class WorldStore {
 			work,
 			from,
 			twins = []
-		}: Omit<SavedWorld, 'lesson' | 'name' | 'machines' | 'end'>,
+		}: Omit<SavedWorld, 'lesson' | 'name' | 'machines' | 'end' | 'outdated'>,
 		recording: Recording,
 		desk: string
 	): void {
@@ -115,12 +117,12 @@ export class WorldStore {
 			...(from && { from }),
 			...(twins.length > 0 && { twins })
 		};
-		this.write(id, `recording.${id}`, packRecording(recording));
-		this.write(id, `desk.${id}`, desk);
-		this.write(id, `world.${id}`, JSON.stringify(world));
+		this.write(lesson, `recording.${id}`, packRecording(recording));
+		this.write(lesson, `desk.${id}`, desk);
+		this.write(lesson, `world.${id}`, JSON.stringify(world));
 		// The limits apply separately to the learner's own sessions, shared sessions and error examples.
 		const alike = this.of(lesson).filter(
-			(one) => (one.isShared ?? false) === isShared && !one.errorEntry === !errorEntry
+			(one) => (one.isShared ?? false) === isShared && !one.errorEntry === !errorEntry && one.outdated !== 'offered'
 		);
 		const paired = lesson === '' ? [] : alike.filter((one) => alike.some((other) => wereConcurrent(one, other)));
 		const single = alike.filter((one) => !paired.includes(one));
@@ -134,7 +136,7 @@ export class WorldStore {
 	}
 
 	saveAttempts(lesson: string, seed: number, text: string): void {
-		this.write(this.of(lesson)[0]?.id ?? '', `attempts.${lesson}.${seed}`, text);
+		this.write(lesson, `attempts.${lesson}.${seed}`, text);
 	}
 
 	rename(id: string, name: string): void {
@@ -142,25 +144,43 @@ export class WorldStore {
 		if (world) this.storage.write(`world.${id}`, JSON.stringify({ ...world, name }));
 	}
 
+	markOutdated(id: string, outdated: NonNullable<SavedWorld['outdated']>): void {
+		const world = this.get(id);
+		if (world) this.storage.write(`world.${id}`, JSON.stringify({ ...world, outdated }));
+	}
+
 	remove(id: string): void {
 		for (const kind of ['world', 'recording', 'desk', 'risk']) this.storage.remove(`${kind}.${id}`);
 	}
 
 	/**
-	 * Writes a value, evicting the oldest lesson simulations while storage is full. Sandboxes and projects aren't
-	 * evicted, because autoplay can't recreate them. Nor are those that are only in memory, which would free nothing.
+	 * Writes a value, evicting the oldest lesson simulations while storage is full.
+	 * @param lesson the lesson that the value belongs to. Its simulations stay, because a notice may be offering one.
 	 */
-	private write(id: string, key: string, text: string): void {
+	private write(lesson: string | undefined, key: string, text: string): void {
 		while (!this.storage.write(key, text) && this.storage.refusal === 'full') {
 			const everybody = this.storage.learners().map((learner) => new WorldStore(this.storage.of(learner)));
 			const [oldest] = everybody
-				.flatMap((worlds) => worlds.all().map((world) => ({ worlds, world })))
-				.filter(({ world }) => world.lesson !== '' && !world.isProject && world.id !== id)
-				.filter(({ worlds, world }) => !worlds.storage.unsavedKeys().includes(`recording.${world.id}`))
+				.flatMap((worlds) => worlds.evictable().map((world) => ({ worlds, world })))
+				.filter(({ worlds, world }) => world.lesson !== lesson || worlds.storage.learner !== this.storage.learner)
 				.sort((a, b) => a.world.at - b.world.at);
 			if (!oldest) return;
 			oldest.worlds.remove(oldest.world.id);
 		}
+	}
+
+	/**
+	 * Returns the simulations that may make room. Autoplay can't recreate sandboxes and projects, and the page has promised
+	 * to keep concurrent and outdated ones. Those that are only in memory would free nothing.
+	 */
+	private evictable(): SavedWorld[] {
+		const [all, unsaved] = [this.all(), this.storage.unsavedKeys()];
+		const isPromised = (world: SavedWorld): boolean =>
+			world.outdated === 'offered' || all.some((other) => wereConcurrent(world, other));
+		return all.filter(
+			(world) =>
+				world.lesson !== '' && !world.isProject && !isPromised(world) && !unsaved.includes(`recording.${world.id}`)
+		);
 	}
 
 	/** Returns all saved simulations, most recently used first. */

@@ -189,6 +189,42 @@ describe('saved simulations', () => {
 		expect(ids.filter((id) => worlds.get(id))).toEqual(['project', 'c']);
 	});
 
+	describe('that the page has called kept', () => {
+		const recording = { ...recorded('typed-by-hand'), lesson: 'one' };
+		const storeFor = (sessions: number): WorldStore => {
+			const box = new TestBox({}, packRecording(recording).length * (sessions + 0.5));
+			return new WorldStore(new PageStorage(() => box));
+		};
+
+		it("aren't evicted for another tab's session of the lesson", () => {
+			const worlds = storeFor(1);
+			worlds.save(head('a', 1), recording, '{}');
+			worlds.save({ ...head('b', 2), twins: ['a'] }, recording, '{}');
+			expect(worlds.concurrentWith('b').map(({ id }) => id)).toEqual(['a']);
+		});
+
+		it("aren't evicted for another lesson", () => {
+			const worlds = storeFor(3);
+			worlds.save(head('a', 1), recording, '{}');
+			worlds.save({ ...head('b', 2), twins: ['a'] }, recording, '{}');
+			worlds.save(head('outdated', 3), { ...recording, lesson: 'two' }, '{}');
+			worlds.markOutdated('outdated', 'offered');
+			worlds.save(head('new', 4), { ...recording, lesson: 'three' }, '{}');
+			expect(worlds.all().map(({ id }) => id)).toEqual(['new', 'outdated', 'b', 'a']);
+		});
+
+		it("don't count towards a lesson's limit until the learner has answered the offer", () => {
+			const worlds = storeFor(Infinity);
+			worlds.save(head('outdated', 1), recording, '{}');
+			worlds.markOutdated('outdated', 'offered');
+			for (const at of [2, 3, 4, 5]) worlds.save(head(`w${at}`, at), recording, '{}');
+			expect(worlds.of('one').map(({ id }) => id)).toEqual(['w5', 'w4', 'w3', 'outdated']);
+			worlds.markOutdated('outdated', 'answered');
+			worlds.save(head('w5', 6), recording, '{}');
+			expect(worlds.get('outdated')).toBeUndefined();
+		});
+	});
+
 	it("of other lessons are evicted for a sandbox, but sandboxes aren't evicted", () => {
 		const recording = recorded('typed-by-hand');
 		const size = packRecording(recording).length;

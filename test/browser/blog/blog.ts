@@ -37,7 +37,7 @@ async function serve(answer: (path: string) => Answer | undefined, host = '127.0
 /** Serves a built site with the CORS header that a sandboxed frame needs (docs/bloggers.md). */
 export function serveLab(folder: string): Promise<Served> {
 	return serve((path) => {
-		const file = join(folder, path);
+		const file = join(folder, path.replace(/\/$/, '/index.html'));
 		const type = { ...TYPES, '.md': 'text/markdown' }[extname(file)];
 		if (!type || !existsSync(file) || !statSync(file).isFile()) return undefined;
 		return { type, content: readFileSync(file), headers: { 'access-control-allow-origin': '*' } };

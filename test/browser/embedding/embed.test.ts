@@ -42,6 +42,7 @@ const POSTS = {
 	elsewhere: `${SCRIPT}<swarm-lab lesson="LAB/own/en.md"></swarm-lab>`,
 	eager: `${SCRIPT}${'<p>Some more text.</p>'.repeat(40)}<swarm-lab lesson="first-swarm" loading="eager"></swarm-lab>
 		<swarm-lab cluster="3m9w" loading="eager"></swarm-lab>`,
+	puzzle: `${SCRIPT}<swarm-lab lesson="swarm-replicas" step="constraints" loading="eager"></swarm-lab>`,
 	storage: '<iframe src="LAB/storage.html" title="Storage"></iframe>'
 };
 
@@ -139,6 +140,40 @@ async function frameOf(index = 0): Promise<Frame> {
 
 const startButton = (index = 0) => page.locator('swarm-lab').nth(index).locator('button');
 const clockOf = (frame: Frame): Promise<number> => frame.evaluate(() => window.swarmlab.now);
+
+it("undoes only the reader's work, and takes it along to the full page, beside the session that's there", async () => {
+	const output = async (where: Page | Frame, line: string): Promise<string> =>
+		(await where.evaluate((text) => window.swarmlab.run(text), line)).stdout;
+	await openPost('puzzle');
+	const frame = await frameOf();
+	const undo = (): Promise<boolean> => page.evaluate(() => document.querySelector<Lab>('swarm-lab')!.undo());
+	expect(await undo()).toBe(false);
+	await output(frame, 'touch undone');
+	expect([await undo(), await undo()]).toEqual([true, false]);
+	expect(await output(frame, 'docker service ls -q')).not.toBe('');
+
+	const own = await page.context().newPage();
+	await own.goto(`${lab.origin}/#/lesson/swarm-replicas`);
+	await waitForMachines(own);
+	await output(own, 'echo own > notes');
+	await own.goto('about:blank');
+	await output(frame, 'echo lab > notes');
+	const opened = page.context().waitForEvent('page');
+	await frame.getByRole('link', { name: 'Full page' }).first().click();
+	const full = await opened;
+	await full.waitForURL(`${lab.origin}/#/lesson/swarm-replicas/constraints`);
+	const other = full.getByRole('button', { name: 'Open the other session' });
+	await other.waitFor();
+	await waitForMachines(full);
+	expect(await output(full, 'cat notes')).toBe('lab\n');
+	await other.click();
+	await full.waitForURL((url) => /replicas\/(?!constraints)/.test(url.hash));
+	expect(await output(full, 'cat notes')).toBe('own\n');
+	await other.click();
+	await full.waitForURL(/constraints/);
+	expect(await output(full, 'cat notes')).toBe('lab\n');
+	expect(complaints).toEqual([]);
+});
 
 describe("a lab that hasn't been started", () => {
 	it('is a small preview with a diagram of the lesson, and nothing runs', async () => {

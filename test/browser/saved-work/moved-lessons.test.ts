@@ -1,9 +1,9 @@
-// Tests a session that Swarmlab 0.2.0 saved with Docker 19.03, for a lesson that now uses Docker 29.
+// Tests sessions whose lesson has changed, such as one that Swarmlab 0.2.0 saved with Docker 19.03 instead of 29.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { EXPECTED, readFixture } from '../../promises/fixtures.ts';
-import { useSite } from '../support/site.ts';
+import { textOf, useSite } from '../support/site.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { waitForPage } from '../support/waits.ts';
 
@@ -63,4 +63,29 @@ it("starting over uses the lesson's current Docker version, and offers to return
 	await back.click();
 	await hasOldMachines(page);
 	expect(page.url()).toBe(address);
+});
+
+it('offers a session whose lesson has got other machines, until the learner opens it', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	await page.evaluate(() => window.swarmlab.run('echo mine > notes'));
+	// Give the stored session one machine more than the lesson has.
+	await page.addInitScript(() => {
+		for (const [key, text] of Object.entries<string>(localStorage)) {
+			if (!key.startsWith('swarmlab.recording.') || !text.includes('echo mine') || text.includes('spare')) continue;
+			const recording = JSON.parse(text) as { cluster: { machines: object[] } };
+			recording.cluster.machines.push({ name: 'spare', role: 'worker', host: 99 });
+			localStorage.setItem(key, JSON.stringify(recording));
+		}
+	});
+	await page.reload();
+	await page.getByText(en.outdated.title).waitFor();
+	await page.evaluate(() => window.swarmlab.run('echo new > notes'));
+	await page.reload();
+	const download = page.waitForEvent('download');
+	await page.getByRole('button', { name: en.stopped.save }).click();
+	expect(await textOf(await download)).toContain('echo mine > notes');
+	await page.getByRole('button', { name: en.outdated.open }).click();
+	await page.waitForURL(/#\/sandbox\/run\//);
+	await waitForPage(page);
+	expect((await page.evaluate(() => window.swarmlab.run('cat notes'))).stdout).toBe('mine\n');
 });

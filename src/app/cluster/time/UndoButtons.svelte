@@ -10,8 +10,8 @@
 		session: Session;
 		idle: boolean;
 		/**
-		 * True if the buttons are inside the explanation line. Undo then has a text label, and is hidden until there's
-		 * something to undo.
+		 * True if the buttons are inside the explanation line. Undo then has a text label, and is hidden until
+		 * something has been run.
 		 */
 		isInLine?: boolean;
 	}
@@ -19,12 +19,9 @@
 	let { session, idle, isInLine = false }: Props = $props();
 	const settings = useSettings();
 	let texts = $derived(settings.t.timeMachine);
-	let canUndo = $derived.by(() => {
-		const { commands, faults, moments } = session.facts.present.timeline;
-		// In an incident exercise, only the learner's own actions can be undone, not the commands that set up the incident.
-		if (session.arrival > 0) return moments.at(-1)?.kind !== 'step' || session.isTouched;
-		return commands + faults > 0 || session.files.hasSaved;
-	});
+	let canUndo = $derived(session.time.canUndo);
+	/** True if the cluster has a past that Undo stops at. The disabled button then shows that it does. */
+	let hasSetUp = $derived(session.arrival === 0 && session.facts.present.timeline.commands > 0);
 	let others = $derived(session.time.branches.others.length);
 	let isOpen = $state(false);
 </script>
@@ -65,7 +62,7 @@
 	-->
 	{@render branches()}
 	{@render redo()}
-	{#if canUndo || others > 0}
+	{#if canUndo || hasSetUp || others > 0}
 		<button
 			class="button ghost small undo"
 			{@attach keepTypingFocus(session, settings)}

@@ -16,14 +16,16 @@
 {#if live}<live.LiveNotes />{/if}
 {#if classwork && visit.isConfirmed}<classwork.Reminder />{/if}
 {#if notices.note}
-	<div class={['note', { bad: notices.note.tone === 'bad' }]} role={notices.note.action ? 'status' : 'alert'}>
+	<div
+		class={['note', { bad: notices.note.tone === 'bad', wide: notices.note.secondAction }]}
+		role={notices.note.action ? 'status' : 'alert'}
+	>
 		<Icon name={notices.note.tone === 'bad' ? 'cross' : 'question'} size={18} />
 		<p><strong>{notices.note.title}</strong> {notices.note.text}</p>
-		{#if notices.note.action}
-			{const { text, run } = $derived(notices.note.action)}
-			<button class="button small" onclick={run}>{text}</button>
-		{/if}
-		<button class="button small" onclick={() => (notices.note = undefined)}>{t.recording.dismiss}</button>
+		{#each [notices.note.action, notices.note.secondAction] as action, i (i)}
+			{#if action}<button class="button small" onclick={action.run}>{action.text}</button>{/if}
+		{/each}
+		<button class="button small" onclick={() => notices.dismiss()}>{t.recording.dismiss}</button>
 	</div>
 {/if}
 {#if hasLesson && lessons.resumeAt !== undefined && lessonNav.lesson}
@@ -47,5 +49,14 @@
 
 	.note p {
 		flex: 1;
+	}
+
+	/* Three buttons leave too little room for the text on a phone, so they go below it. */
+	.wide {
+		flex-wrap: wrap;
+	}
+
+	.wide p {
+		flex-basis: 16rem;
 	}
 </style>

@@ -29,6 +29,7 @@ export const KEYS_TEXTS = byLanguage(
 export const VIEWS: LazyViews = {
 	classwork: new Lazy(() => import('../../class/learner/classwork.ts')),
 	watch: WATCH,
+	drill: new Lazy(() => import('../../tools/drill/drill-state.svelte.ts')),
 	ofPage(page) {
 		// An embed passes through these routes on its way to a sandbox, but never shows them.
 		if ((page === 'home' || page === 'start') && document.documentElement.hasAttribute('data-embed')) return [];

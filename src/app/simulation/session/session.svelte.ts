@@ -1,4 +1,4 @@
-import { commandsOf, type Lesson, type LessonCommand } from '../../../core/lesson/lesson-types.ts';
+import { commandsOf, type Lesson, type LessonCommand, type Step } from '../../../core/lesson/lesson-types.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
@@ -223,6 +223,12 @@ export class Session {
 			return ['hang', 'crash'].includes(stopped.cause) ? { reached: stopped.reached, isStuck: true } : undefined;
 		const isBusy = this.phase === 'starting' ? this.isTouched : pulse !== 'answering';
 		return isBusy ? { reached: this.recorded?.reached ?? 0, isStuck: pulse === 'stuck' } : undefined;
+	}
+
+	/** The step that the learner is reading, or undefined in a sandbox. */
+	get shownStep(): Step | undefined {
+		const current = this.facts.presentLesson?.current;
+		return this.initial?.lesson?.steps[this.step ?? current ?? -1];
 	}
 
 	/** The inputs that the worker has confirmed. */

@@ -2,9 +2,11 @@ import type { UndoableAction } from '../../../core/lesson/guide/undoable-action.
 import { isNoise } from '../../../core/sim/trace.ts';
 import { reviveView } from '../../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
+import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { headlineAt } from './headline.ts';
 import { isSignificant } from './event-log.ts';
+import { countSetUpInputs } from './set-up-inputs.ts';
 import { recordingBefore, type Suspect } from './suspect.ts';
 import { timelineAt, type TimelineEntry } from './timeline.ts';
 import type { Session } from './session.svelte.ts';
@@ -16,6 +18,11 @@ const FRAME_MS = 100;
 /** Ctrl+U. After an undo, this clears the undone command from the prompt. */
 const CLEAR_LINE = '\x15';
 
+const isAction = (input: Input): boolean =>
+	input.type === 'key'
+		? /[\r\n]/.test(input.data)
+		: input.type === 'run' || input.type === 'fault' || isFileInput(input);
+
 /**
  * Implements viewing history, undo, redo and branching for a session. Viewing history only reads recorded data. Any
  * input while the past is displayed starts a new branch, and the old branch is preserved.
@@ -24,6 +31,8 @@ export class TimeMachine {
 	readonly branches = new Branches();
 	/** True while history is playing back. */
 	isPlaying = $state(false);
+	/** How many inputs came with an embed's session or a post's hidden set-up. Undo stops after them. */
+	givenInputs = $state(0);
 	private timer: ReturnType<typeof setTimeout> | undefined;
 	/** The target of the latest seek, until it has been displayed. */
 	private seekTarget: { t: number; seq?: number } | undefined;
@@ -201,17 +210,44 @@ export class TimeMachine {
 		if (this.redoStack.length > 0) this.redoStack = [];
 	}
 
+	/** True if the learner has run a command, injected a fault or saved a file since they began. */
+	get canUndo(): boolean {
+		const { facts, files, arrival, isTouched } = this.session;
+		const { commands, faults, moments } = facts.present.timeline;
+		// In an incident, only the learner's own actions can be undone, not the commands that set it up.
+		if (arrival > 0) return moments.at(-1)?.kind !== 'step' || isTouched;
+		if (commands + faults === 0 && !files.hasSaved) return false;
+		void files.saveCount;
+		const { inputs } = this.session;
+		const first = this.firstUndoable(inputs);
+		return first === 0 || inputs.some((input, i) => i >= first && isAction(input));
+	}
+
+	/** Returns the index of the first input that Undo may take back, which is the one with which the learner began. */
+	private firstUndoable(inputs: readonly Input[]): number {
+		// A step that opens the timeline may ask the learner to undo what an earlier step has done.
+		if (this.session.shownStep?.show?.includes('timeline')) return 0;
+		return Math.max(this.givenInputs, countSetUpInputs(inputs, this.session.notes.played));
+	}
+
 	get canRedo(): boolean {
 		return this.redoStack.length > 0;
 	}
 
 	/**
-	 * Rewinds to just before the last command, fault or file edit.
-	 * @param until if given, rewinds to before the last action up to this virtual time
+	 * Rewinds to just before the last command, fault or file edit, unless that was before the learner began.
+	 * @param until if given, rewinds to before the last action up to this virtual time, whoever's it was
 	 * @returns false if there's nothing to undo
 	 */
 	undo(until?: number): Promise<boolean> {
-		return this.rewind(until, (last) => last);
+		return this.rewind(until, (last) => {
+			if (until !== undefined) return last;
+			const { inputs } = this.session;
+			const kept = inputs.findLastIndex(({ t }) => t < last.t) + 1 + last.before.length;
+			// A terminal's sizes can come in any order with the last keys of the set-up, and needn't stay.
+			const isSetUpLost = inputs.slice(kept, this.firstUndoable(inputs)).some(({ type }) => type !== 'size');
+			return isSetUpLost ? undefined : last;
+		});
 	}
 
 	/**
@@ -224,7 +260,7 @@ export class TimeMachine {
 
 	private async rewind(
 		until: number | undefined,
-		pointFor: (last: UndoableAction) => UndoableAction
+		pointFor: (last: UndoableAction) => UndoableAction | undefined
 	): Promise<boolean> {
 		// Save the editor's drafts first, because an unsaved edit is the most recent action.
 		const saving = this.isInPast ? undefined : this.session.files.save();
@@ -237,6 +273,7 @@ export class TimeMachine {
 			const last = await this.source.call('lastAction', until);
 			if (!last || session.initial !== initial) return false;
 			const action = pointFor(last);
+			if (!action) return false;
 			// Display the earlier state immediately, because replaying the simulation up to it takes a while.
 			await this.seekNow(action.t - 1);
 			const left = await this.branchAt(action.t - 1, action.before);
@@ -313,7 +350,9 @@ export class TimeMachine {
 		const past = await this.source.call('branch', t, retainedInputs);
 		const left = this.branches.leave(present);
 		this.texts.clear();
-		session.adopt(past, await this.source.call('recording'));
+		const recording = await this.source.call('recording');
+		session.adopt(past, recording);
+		this.givenInputs = Math.min(this.givenInputs, recording.inputs.length);
 		this.branches.begin({ t: past.t, seq: past.seq ?? session.facts.past.events.at(-1)?.seq ?? 0 }, left);
 		return left;
 	}
@@ -356,5 +395,6 @@ export class TimeMachine {
 		if (this.isSwitching) return;
 		this.clearRedo();
 		this.branches.clear();
+		this.givenInputs = 0;
 	}
 }

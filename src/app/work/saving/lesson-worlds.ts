@@ -13,7 +13,10 @@ export function worldOfLesson(lesson: Lesson, wanted: number | undefined, worlds
 	const own = worldOfTab(lesson.id);
 	const ids = worlds.of(lesson.id).flatMap(({ id, isShared }) => (isShared && id !== own ? [] : id));
 	const isLeftThere = (id: string): boolean => {
-		const { index, isNamed } = findStep(lesson, readUiState(worlds.uiState(id)).step ?? '');
+		const { step = '' } = readUiState(worlds.uiState(id));
+		// Up to version 1.22, a session lost its step when the learner switched to another one.
+		if (step === '') return wanted === undefined || hasVariants(lesson);
+		const { index, isNamed } = findStep(lesson, step);
 		// Allow this tab's session to be one step off, in case the browser crashed before saving the last step change.
 		return isNamed && (wanted === undefined || hasVariants(lesson) || Math.abs(index - wanted) <= (id === own ? 1 : 0));
 	};

@@ -32,6 +32,17 @@ export const sandbox = {
 		fileName: 'swarmlab-recording.json',
 		dismiss: 'Dismiss'
 	},
+	outdated: {
+		title: "This lesson has changed, so you can't continue your earlier session in it.",
+		text: 'Your machines and files are still saved.',
+		open: 'Open them as a sandbox'
+	},
+	fromLab: {
+		missing: "Your work didn't come along from the lab.",
+		stillThere: "It's still there, on the page that you came from.",
+		ownStack: 'You already have another stack file here.',
+		useStack: "Replace it with the lab's"
+	},
 	otherTab: {
 		lesson: {
 			title: 'You also worked on this lesson in another session.',

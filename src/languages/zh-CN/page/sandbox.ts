@@ -1,6 +1,6 @@
 import type { PageTexts } from '../../en/page.ts';
 
-export const sandbox: Pick<PageTexts, 'sandbox' | 'recording' | 'otherTab' | 'stopped'> = {
+export const sandbox: Pick<PageTexts, 'sandbox' | 'recording' | 'outdated' | 'fromLab' | 'otherTab' | 'stopped'> = {
 	sandbox: {
 		notOpened: '无法打开这个文件。',
 		anew: '新建沙盒',
@@ -28,6 +28,17 @@ export const sandbox: Pick<PageTexts, 'sandbox' | 'recording' | 'otherTab' | 'st
 		},
 		fileName: 'swarmlab-recording.json',
 		dismiss: '知道了'
+	},
+	outdated: {
+		title: '这节课改版了，之前的会话没法在课里继续。',
+		text: '你的机器和文件都还保存着。',
+		open: '在沙盒里打开'
+	},
+	fromLab: {
+		missing: '没能把你在实验里的操作带过来。',
+		stillThere: '它们还在原来的页面上。',
+		ownStack: '这里已经有你的另一个 stack 文件。',
+		useStack: '换成实验里的文件'
 	},
 	otherTab: {
 		lesson: {

@@ -41,7 +41,7 @@
 		const { moments } = session.facts.present.timeline;
 		const act = moments.findLast(isUserAction);
 		const entry = moments.findLast(({ kind }) => kind === 'step');
-		return act && act.seq > (entry?.seq ?? 0) ? act : undefined;
+		return act && act.seq > (entry?.seq ?? 0) && session.time.canUndo ? act : undefined;
 	});
 
 	async function report(): Promise<void> {
