@@ -1,4 +1,4 @@
-import type { PostAction, PostCluster, Question } from '../../post/post-types.ts';
+import type { BlockProgress, PostAction, PostCluster, Question } from '../../post/post-types.ts';
 
 /**
  * The swarm-lab/1 protocol between an embed and its host page. The embed posts `swarm-lab:hello` to its parent, which
@@ -46,9 +46,17 @@ export type Call = { id: number } & (
 	| { type: 'play'; code: string }
 	/**
 	 * Queues a block of a post. The response has one `ActionResult` per action, or is an error if the cluster is reset or
-	 * stops first. `isHurried` fast-forwards through waits, and `isRepeat` makes declined offers again.
+	 * stops first. `isHurried` fast-forwards through waits, and `isRepeat` makes declined offers again. With
+	 * the `progress` of a `save` event, the block goes on from there.
 	 */
-	| { type: 'block'; actions: PostAction[]; setup: PostAction[]; isHurried?: boolean; isRepeat?: boolean }
+	| {
+			type: 'block';
+			actions: PostAction[];
+			setup: PostAction[];
+			isHurried?: boolean;
+			isRepeat?: boolean;
+			progress?: BlockProgress;
+	  }
 	/** Answers the `request` event with the same number. */
 	| { type: 'reply'; number: number; value: unknown }
 	| { type: 'fault'; text: string }
@@ -95,7 +103,7 @@ export type News =
 	| { type: 'restart' }
 	/** `request`, `save` and `prepared` stay between a post and its panel. */
 	| { type: 'request'; number: number; request: HostRequest }
-	| { type: 'save'; lab: string }
+	| { type: 'save'; lab: string; progress?: BlockProgress | undefined }
 	/** The playing block's hidden set-up has run. */
 	| { type: 'prepared' }
 	| { type: 'resize'; height: number }

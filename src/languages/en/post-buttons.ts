@@ -4,6 +4,8 @@ export const postButtons = {
 		names.length > 3 ? `${names.length} machines` : names.join(', ').replace(/, (?=[^,]*$)/, ' and '),
 	run: (machines: string): string => `Run on ${machines}`,
 	runAgain: 'Run again',
+	/** The button of a block that was running when the page was closed. */
+	goOn: 'Continue',
 	save: (file: string): string => `Save as ${file}`,
 	saveAgain: 'Save again',
 	/** Shown after the Save button. */
@@ -19,6 +21,9 @@ export const postButtons = {
 	partlyFailed: (failed: number, all: number, machines: string): string => `${failed} of ${all} failed on ${machines}`,
 	failedAsExpected: (machines: string): string => `Failed on ${machines}, as expected`,
 	stopped: (machines: string): string => `Stopped on ${machines}`,
+	/** The status of a block that was running when the page was closed. */
+	started: (machines: string): string => `Started on ${machines}`,
+	partlyStarted: (started: number, all: number): string => `Interrupted after ${started} of ${all}`,
 	notRun: "Couldn't run",
 	partlyRun: (skipped: number, all: number): string => `${skipped} of ${all} didn't run`,
 	remarks: {

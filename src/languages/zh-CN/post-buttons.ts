@@ -4,6 +4,7 @@ export const postButtons: PostButtonTexts = {
 	list: (names) => (names.length > 3 ? `${names.length} 台机器` : names.join('、')),
 	run: (machines) => `${on(machines)}执行`,
 	runAgain: '再次执行',
+	goOn: '继续',
 	save: (file) => `保存为 ${file}`,
 	saveAgain: '再次保存',
 	on,
@@ -18,6 +19,8 @@ export const postButtons: PostButtonTexts = {
 	partlyFailed: (failed, all, machines) => `${all} 条命令中有 ${failed} 条${on(machines)}失败`,
 	failedAsExpected: (machines) => `${on(machines)}执行失败，符合预期`,
 	stopped: (machines) => `已${on(machines)}中断`,
+	started: (machines) => `已在 ${machines} 上开始执行`,
+	partlyStarted: (started, all) => `执行到第 ${started} 条时中断，共 ${all} 条`,
 	notRun: '未能执行',
 	partlyRun: (skipped, all) => `${all} 条命令中有 ${skipped} 条没有执行`,
 	remarks: {

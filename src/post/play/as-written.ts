@@ -4,7 +4,7 @@ import { keysOf } from '../../core/shell/terminal/keys.ts';
 import type { ClusterView, CommandView } from '../../core/view/cluster.ts';
 import { diagnoseHang } from '../../core/view/diagnosis/hangs.ts';
 import { fullPath } from '../../core/world/file-inputs.ts';
-import type { PostAction, PostCommand, PostFile } from '../post-types.ts';
+import type { BlockProgress, PostAction, PostCommand, PostFile } from '../post-types.ts';
 import { isSettled, SETTLING_MS } from './settled.ts';
 import type { PlayedAction, PostTerminals } from './terminals.ts';
 
@@ -37,8 +37,13 @@ const DONE: PlayedAction = { status: 'done', code: 0 };
 /**
  * Runs one command or saves one file. A command that doesn't finish is left running until another action needs its
  * terminal. Callers continue with the next action even after a failure.
+ * @param onType called just before a command is typed
  */
-export function* playAsWritten(action: PostAction, terminals: PostTerminals): Play<PlayedAction> {
+export function* playAsWritten(
+	action: PostAction,
+	terminals: PostTerminals,
+	onType?: (machine: string) => void
+): Play<PlayedAction> {
 	const { machine } = action;
 	if (!(yield* waitForMachine(machine, terminals))) return { status: 'failed', code: 1, reason: 'off' };
 	const wasBusy = runningOn(machine, terminals.cluster) !== undefined;
@@ -48,6 +53,7 @@ export function* playAsWritten(action: PostAction, terminals: PostTerminals): Pl
 	// Skip `exit`, because `freeTerminal` has already closed the program that it was meant for.
 	if (leaves && wasBusy) return DONE;
 	yield* waitUntilSettled(terminals);
+	onType?.(machine);
 	const result = yield* runCommand(action, terminals);
 	// Ignore the status of `exit`, which only repeats that of the previous command.
 	return leaves ? DONE : result;
@@ -127,13 +133,37 @@ function* runCommand({ machine, text, typed = [] }: PostCommand, terminals: Post
 		yield* terminals.input(machine, keysOf(fillCommand(line, machine, cluster)));
 	}
 	const reason = yield* waitForEnd(machine, hasEnded, terminals);
-	if (reason) return { status: reason === 'stuck' ? 'failed' : 'stopped', code: INTERRUPTED, reason };
+	if (reason) return givenUp(reason);
 	const code = own().at(-1)?.code ?? 0;
 	// Wait briefly for the command's effects, or longer if it shuts the machine down.
 	const shutsDown = code === 0 && /\b(?:reboot|shutdown|poweroff|halt)\s*(?:$|-|now|#)/.test(text);
 	yield* waitFor(terminals, () => cluster.machine(machine).power === 'off', shutsDown ? WATCHED_MS : POLL_MS / 2);
-	return { status: code === 0 ? 'done' : code === INTERRUPTED ? 'stopped' : 'failed', code };
+	return resultOf(code);
 }
+
+/** Waits for a command that was typed before a reload. Returns undefined if it never reached the machine. */
+export function* awaitTyped(
+	{ machine, after }: NonNullable<BlockProgress['typed']>,
+	terminals: PostTerminals
+): Play<PlayedAction | undefined> {
+	const find = (): CommandView | undefined =>
+		terminals.cluster.commands.slice(after).find((command) => command.machine === machine);
+	if (!(yield* waitFor(terminals, () => find() !== undefined, POLL_MS))) return undefined;
+	const hasEnded = (): boolean => find()!.code !== undefined;
+	const reason = yield* waitForEnd(machine, hasEnded, terminals);
+	return reason ? givenUp(reason) : resultOf(find()!.code!);
+}
+
+const resultOf = (code: number): PlayedAction => ({
+	status: code === 0 ? 'done' : code === INTERRUPTED ? 'stopped' : 'failed',
+	code
+});
+
+const givenUp = (reason: NonNullable<PlayedAction['reason']>): PlayedAction => ({
+	status: reason === 'stuck' ? 'failed' : 'stopped',
+	code: INTERRUPTED,
+	reason
+});
 
 /**
  * Returns the keystrokes that run a command. Text with newlines or tabs is sent as a paste, so that it doesn't trigger

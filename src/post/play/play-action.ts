@@ -2,7 +2,7 @@ import type { Play } from '../../core/lesson/run/player.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import type { PostAction, PostCommand } from '../post-types.ts';
 import { summaryOf } from '../swarm-commands.ts';
-import { playAsWritten, switchPower, waitUntilSettled } from './as-written.ts';
+import { awaitTyped, playAsWritten, switchPower, waitUntilSettled } from './as-written.ts';
 import { makeOffers } from './offers.ts';
 import { withRealIds } from './real-values.ts';
 import { isShownError } from './shown-error.ts';
@@ -10,7 +10,7 @@ import { isAlreadyDone, machineFor } from './swarm-state.ts';
 import type { PlayedAction, PostTerminals } from './terminals.ts';
 import { isUnneededFailure, planUnneeded } from './unneeded.ts';
 
-export { playAsWritten };
+export { awaitTyped, playAsWritten };
 export type { PlayedAction, PostTerminals };
 
 const SHOWS_ERROR = /^\s?(?:docker: )?error\b/im;
@@ -18,8 +18,12 @@ const SHOWS_ERROR = /^\s?(?:docker: )?error\b/im;
 const LACKS_NODES = /docker swarm (?:init|leave)|not part of|no such node|node \S+ not found|not a swarm manager\.?$/i;
 const POWER = /^(?:sudo )?docker-machine (stop|start) (.+)/;
 
-/** Plays one of a post's actions, after fitting it to the cluster as it is now. */
-export function* playAction(action: PostAction, terminals: PostTerminals): Play<PlayedAction> {
+/** Plays one of a post's actions, after fitting it to the cluster as it is now. See `playAsWritten` for `onType`. */
+export function* playAction(
+	action: PostAction,
+	terminals: PostTerminals,
+	onType?: (machine: string) => void
+): Play<PlayedAction> {
 	const { cluster } = terminals;
 	if (action.type === 'file' || !cluster.machines.has(action.machine)) return yield* playAsWritten(action, terminals);
 	const [, verb, operands = ''] = POWER.exec(summaryOf(action.text)) ?? [];
@@ -45,7 +49,7 @@ export function* playAction(action: PostAction, terminals: PostTerminals): Play<
 	const { command, replaced } = filled;
 	terminals.show?.(command.machine);
 	return {
-		...withRemark(yield* playAsWritten(command, terminals), command, terminals),
+		...withRemark(yield* playAsWritten(command, terminals, onType), command, terminals),
 		...(command.machine !== action.machine && { ranOn: command.machine }),
 		...(replaced.length > 0 && { replaced }),
 		...(text !== action.text && { shortened: text })

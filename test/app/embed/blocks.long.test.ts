@@ -4,16 +4,17 @@ import { BlockPlayer } from '../../../src/app/embed/blocks/block-player.ts';
 import { readBlock } from '../../../src/app/embed/blocks/read-block.ts';
 import { TerminalTap } from '../../../src/app/embed/blocks/terminal-tap.ts';
 import { readPostCluster } from '../../../src/app/embed/post/read-cluster.ts';
-import type { PostAction, PostCommand, Question } from '../../../src/post/post-types.ts';
+import type { BlockProgress, PostAction, PostCommand, Question } from '../../../src/post/post-types.ts';
 import { localSource, openSession, TWO_MACHINES } from './lab.ts';
 
 const command = (text: string, machine = 'boss'): PostCommand => ({ type: 'command', machine, text });
 
-async function openLab(ask?: (question: Question) => Promise<unknown>) {
+async function openLab(ask?: (question: Question) => Promise<unknown>, recording = TWO_MACHINES) {
 	const tap = new TerminalTap(localSource());
 	const { session, printed } = openSession(tap.source);
-	await session.start(TWO_MACHINES);
+	await session.start(recording);
 	const closed = new AbortController();
+	const progress: (BlockProgress | undefined)[] = [];
 	const failures: string[] = [];
 	const player = new BlockPlayer(
 		session,
@@ -23,6 +24,7 @@ async function openLab(ask?: (question: Question) => Promise<unknown>) {
 		{
 			ask,
 			onMachine() {},
+			onProgress: (reached) => progress.push(reached),
 			onFailure: ({ text }, { reason }, isSetup) => failures.push(`${text}: ${isSetup ? 'set-up' : reason}`),
 			onError: (error) => failures.push(String(error))
 		}
@@ -35,8 +37,24 @@ async function openLab(ask?: (question: Question) => Promise<unknown>) {
 			Infinity,
 			() => false
 		);
-	return { session, printed, closed, failures, player, play, untilRunning };
+	return { session, printed, closed, failures, progress, player, play, untilRunning };
 }
+
+it('goes on with a block after a reload, without running any command twice', async () => {
+	const actions = ['echo a >> log', 'sleep 8; echo b >> log; false', 'echo c >> log'].map((text) => command(text));
+	const first = await openLab(() => Promise.resolve(0));
+	first.play(actions).catch(() => {});
+	await expect.poll(() => first.session.facts.cluster.commands.length, { interval: 5, timeout: 20_000 }).toBe(2);
+	const [{ recording }, progress] = [first.session.serialize()!, first.progress.at(-1)];
+	first.closed.abort();
+	expect(progress).toEqual({ results: [{ status: 'done', code: 0 }], typed: { machine: 'boss', after: 1 } });
+
+	const { session, player } = await openLab(() => Promise.resolve(0), recording);
+	const results = await player.play(readBlock({ actions, progress }, ['boss']));
+	expect(results.map(({ status }) => status)).toEqual(['done', 'failed', 'done']);
+	expect(await session.files.read('boss', 'log')).toBe('a\nb\nc\n');
+	expect(() => readBlock({ actions, progress: { results: [], typed: {} } }, ['boss'])).toThrow('"progress"');
+});
 
 it("runs set-up in the reader's shell, and only shows it if it fails", async () => {
 	const { session, printed, failures, play } = await openLab();

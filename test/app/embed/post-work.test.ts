@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { PostWork } from '../../../src/app/embed/loader/post/post-work.ts';
 import { describeRun, noteOn, type Run } from '../../../src/app/embed/loader/post/progress.ts';
 import { readLab } from '../../../src/app/embed/post/saved-lab.ts';
+import { shortChecksum } from '../../../src/app/storage/checksum.ts';
 import { PageStorage } from '../../../src/app/storage/storage.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { postButtons } from '../../../src/languages/en/post-buttons.ts';
@@ -114,7 +115,7 @@ it('runs without storage that is damaged, newer, full or blocked', () => {
 	};
 	texts.set(KEY, '1 1 abc\n{"cluster":');
 	expect(isSaved()).toBe(true);
-	texts.set(KEY, '3 1 abc\n{}');
+	texts.set(KEY, '4 1 abc\n{}');
 	expect(isSaved()).toBe(false);
 	texts.clear();
 	capacity = 0;
@@ -122,6 +123,29 @@ it('runs without storage that is damaged, newer, full or blocked', () => {
 	vi.stubGlobal('localStorage', null);
 	expect(isSaved()).toBe(false);
 	expect(readLab('{"recording":{"version":99,"inputs":[]}}', readRecording)).toBeUndefined();
+});
+
+it.each([1, 2])('reads an entry of version %i as it is, and saves it with the current version', (version) => {
+	const run: Run = { machines: ['a'], file: undefined, choice: '', outcome: [{ status: 'done', code: 0 }] };
+	const page = { inherited: 0, runs: { key: run }, setUp: [], skipsEarlier: false };
+	const json = JSON.stringify({ cluster: clusterOf('a'), pages: { '/one': page }, lab: 1 });
+	texts.set(KEY, `${version} 1 ${shortChecksum(json)}\n${json}`);
+	visit('/one').save(clusterOf('a'));
+	expect(texts.get(KEY)).toMatch(/^3 /);
+	expect([visit('/one').lab, visit('/one').page.runs]).toEqual(['1', { key: run }]);
+});
+
+it('says how far an interrupted run has got', () => {
+	const describe = (progress: NonNullable<Run['progress']>): string =>
+		describeRun(
+			{ machines: ['a', 'a'], file: undefined, choice: '', outcome: 'interrupted', progress },
+			false,
+			postButtons
+		)[1];
+	const [results, typed] = [[{ status: 'done', code: 0 } as const], { machine: 'b', after: 0 }];
+	expect(describe({ results: [], typed })).toBe('Interrupted after 1 of 2');
+	expect(describe({ results })).toBe('Interrupted after 1 of 2');
+	expect(describe({ results, typed })).toBe('Started on a and b');
 });
 
 it('stays within its limits, and gives way to the course', () => {

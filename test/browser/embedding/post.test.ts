@@ -356,6 +356,26 @@ it('goes on with one cluster across the pages of a series, tabs and reloads', { 
 	expect(complaints).toEqual([]);
 });
 
+it('says that a block was running at a reload, and continues it instead of repeating it', async () => {
+	await open('mesh');
+	// Keep the first save that has the command, as if the page were reloaded right after it.
+	await page.evaluate(() => {
+		const { setItem } = localStorage;
+		Storage.prototype.setItem = function (key, text) {
+			if (Object.values(localStorage).join().includes('80:80 nginx\\r')) return;
+			setItem.call(this, key, text);
+		};
+	});
+	await button(0).click();
+	await page.waitForFunction(() => Object.values(localStorage).join().includes('80:80 nginx\\r'));
+	await page.reload();
+	await expect.poll(() => status(0)).toBe('Started on alpha');
+	expect(await button(0).textContent()).toBe('Continue');
+	await button(0).click();
+	await expect.poll(() => status(0)).toBe('Ran on alpha');
+	expect(complaints).toEqual([]);
+});
+
 it('gives each post in a list its own machines and language', async () => {
 	await open('empty');
 	await page.evaluate(() => document.documentElement.removeAttribute('lang'));

@@ -1,7 +1,14 @@
 import { playInRealTime } from '../../../common/real-time.ts';
 import type { Play } from '../../../core/lesson/run/player.ts';
-import type { PlayedAction } from '../../../post/play/play-action.ts';
-import type { ActionResult, PostAction, PostBlock, PostMemory, Question } from '../../../post/post-types.ts';
+import { awaitTyped, type PlayedAction } from '../../../post/play/play-action.ts';
+import type {
+	ActionResult,
+	BlockProgress,
+	PostAction,
+	PostBlock,
+	PostMemory,
+	Question
+} from '../../../post/post-types.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { SessionTerminals } from './session-terminals.ts';
 import type { TerminalTap } from './terminal-tap.ts';
@@ -10,6 +17,8 @@ export interface BlockRequest extends Pick<PostBlock, 'actions' | 'setup'> {
 	isHurried: boolean;
 	/** True if the reader runs the block again, perhaps to answer differently. */
 	isRepeat?: boolean;
+	/** How far the block had got before a reload, if it's to go on from there. */
+	progress?: BlockProgress | undefined;
 }
 
 export interface BlockListener {
@@ -17,6 +26,8 @@ export interface BlockListener {
 	onMachine(machine: string): void;
 	/** Called when a block's hidden setup has run. */
 	onPrepared?(): void;
+	/** Called when the block has got further, and with undefined when it has ended. */
+	onProgress?(progress: BlockProgress | undefined): void;
 	/** Asks a post's reader. Without it, commands run as they're written. */
 	ask?: ((question: Question) => Promise<unknown>) | undefined;
 	onFailure(action: PostAction, result: PlayedAction, isSetup: boolean): void;
@@ -83,7 +94,7 @@ export class BlockPlayer {
 			isHurried: () => block.isHurried || this.unfinished > 1,
 			isCancelled: () => this.closed.aborted
 		});
-		const results: ActionResult[] = [];
+		const results = [...(block.progress?.results ?? [])];
 		try {
 			await playInRealTime(this.playAll(block, terminals, results), terminals.isOver);
 		} catch (error) {
@@ -91,23 +102,39 @@ export class BlockPlayer {
 			throw error;
 		} finally {
 			terminals.close();
+			this.listener.onProgress?.(undefined);
 		}
 		if (session.stopped) throw new Error(session.stopped.message);
 		return block.actions.map((_, i) => results[i] ?? INTERRUPTED);
 	}
 
-	private *playAll({ actions, setup }: BlockRequest, terminals: SessionTerminals, results: ActionResult[]): Play {
+	private *playAll(
+		{ actions, setup, progress }: BlockRequest,
+		terminals: SessionTerminals,
+		results: ActionResult[]
+	): Play {
 		for (const action of setup) {
 			const result = yield* terminals.playHidden(action);
 			if (result.status === 'failed' || result.remark === 'missing') this.listener.onFailure(action, result, true);
 		}
 		if (setup.length > 0) this.listener.onPrepared?.();
-		for (const action of actions) {
-			this.listener.onMachine(action.machine);
-			const result = yield* terminals.play(action);
+		let typed = progress?.typed;
+		const onType = (machine: string): void =>
+			this.listener.onProgress?.({
+				results: [...results],
+				typed: { machine, after: terminals.cluster.commands.length }
+			});
+		for (const action of actions.slice(results.length)) {
+			this.listener.onMachine(typed?.machine ?? action.machine);
+			const awaited = typed && (yield* awaitTyped(typed, terminals));
+			const result: PlayedAction = awaited
+				? { ...awaited, ...(typed!.machine !== action.machine && { ranOn: typed!.machine }) }
+				: yield* terminals.play(action, onType);
+			typed = undefined;
 			if (result.status === 'failed') this.listener.onFailure(action, result, false);
 			const { reason: _, problem: __, ...reported } = result;
 			results.push(reported);
+			this.listener.onProgress?.({ results: [...results] });
 		}
 	}
 }

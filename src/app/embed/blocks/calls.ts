@@ -48,7 +48,12 @@ function playerOf(app: EmbedState, lab: Lab): BlockPlayer {
 		players.get(lab) ??
 		new BlockPlayer(session, tap, closed.signal, memory, {
 			ask: requests && ((question) => requests.send(question)),
+			onProgress(progress) {
+				lab.progress = progress;
+				if (progress) session.changed();
+			},
 			onPrepared() {
+				session.time.givenInputs = session.inputs.length;
 				app.saveInHost();
 				if (requests) app.emit({ type: 'prepared' });
 			},

@@ -1,4 +1,4 @@
-import type { PostAction, ThingKind } from '../../../post/post-types.ts';
+import type { BlockProgress, PostAction, ThingKind } from '../../../post/post-types.ts';
 import type { BlockRequest } from './block-player.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
@@ -21,7 +21,7 @@ const KINDS: readonly unknown[] = [
  * @param machines the names of the cluster's machines
  */
 export function readBlock(call: Record<string, unknown>, machines: readonly string[]): BlockRequest {
-	const { actions, setup = [], isHurried, isRepeat } = call;
+	const { actions, setup = [], isHurried, isRepeat, progress } = call;
 	if (!Array.isArray(actions) || !Array.isArray(setup))
 		throw new Error('swarm-lab: a block\'s "actions" and "setup" have to be lists');
 	const read = (action: unknown): PostAction => readAction(action, machines);
@@ -29,8 +29,18 @@ export function readBlock(call: Record<string, unknown>, machines: readonly stri
 		actions: actions.map(read),
 		setup: setup.map(read),
 		isHurried: isHurried === true,
-		isRepeat: isRepeat === true
+		isRepeat: isRepeat === true,
+		...(progress !== undefined && { progress: readProgress(progress, machines) })
 	};
+}
+
+function readProgress(progress: unknown, machines: readonly string[]): BlockProgress {
+	const { results, typed } = fieldsOf(progress);
+	const { machine, after } = fieldsOf(typed);
+	const isTyped = isText(machine) && machines.includes(machine) && Number.isInteger(after);
+	if (isListOf(results, (result) => isText(fieldsOf(result)['status'])) && (typed === undefined || isTyped))
+		return progress as BlockProgress;
+	throw new Error('swarm-lab: a block\'s "progress" has to come from a "save" event');
 }
 
 function readAction(action: unknown, machines: readonly string[]): PostAction {

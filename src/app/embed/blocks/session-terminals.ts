@@ -57,9 +57,9 @@ export class SessionTerminals implements PostTerminals {
 		this.session.stopped !== undefined ||
 		this.session.facts.present.cluster !== this.cluster;
 
-	*play(action: PostAction): Play<PlayedAction> {
+	*play(action: PostAction, onType?: (machine: string) => void): Play<PlayedAction> {
 		yield* this.prepare(action.machine);
-		return yield* (this.block.ask ? playAction : playAsWritten)(action, this);
+		return yield* (this.block.ask ? playAction : playAsWritten)(action, this, onType);
 	}
 
 	/**

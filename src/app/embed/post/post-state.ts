@@ -48,7 +48,7 @@ export class PostState extends EmbedState {
 		clearTimeout(this.saveTimer);
 		this.saveTimer = undefined;
 		const lab = this.holds === 0 && this.savedLab && writeLab(this.savedLab.session, this.savedLab.memory);
-		if (lab) this.emit({ type: 'save', lab });
+		if (lab) this.emit({ type: 'save', lab, progress: this.savedLab?.progress });
 	}
 
 	protected override async openSandbox(): Promise<void> {
@@ -75,6 +75,7 @@ export class PostState extends EmbedState {
 		const started = this.sandboxes.start(recording, undefined, { desk: saved?.desk });
 		const lab = this.lab!;
 		Object.assign(lab.memory, saved?.memory);
+		lab.session.time.givenInputs = saved?.setUpInputs ?? 0;
 		if (this.requests) this.autosave(lab);
 		await started;
 	}

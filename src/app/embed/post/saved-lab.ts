@@ -9,6 +9,8 @@ export interface SavedLab {
 	recording: Recording;
 	desk: Pick<SessionUiState, 'columns' | 'files' | 'web'>;
 	memory: PostMemory;
+	/** How many inputs there were after the last hidden set-up. Missing before version 3 of the post's entry. */
+	setUpInputs?: number;
 }
 
 /** Returns the lab as JSON, or undefined while it's replaying or has stopped, when the last save is the better one. */
@@ -16,7 +18,12 @@ export function writeLab(session: Session, memory: PostMemory): string | undefin
 	const state = session.phase === 'live' && !session.stopped && session.serialize();
 	if (!state) return undefined;
 	const { columns, files, web } = state.desk;
-	return JSON.stringify({ recording: state.recording, desk: { columns, files, web }, memory } satisfies SavedLab);
+	return JSON.stringify({
+		recording: state.recording,
+		desk: { columns, files, web },
+		memory,
+		setUpInputs: session.time.givenInputs
+	} satisfies SavedLab);
 }
 
 /** Returns undefined if the lab can't be read, for example because a newer Swarmlab has saved it. */

@@ -95,7 +95,12 @@ export class ButtonBar {
 	}
 
 	get isBusy(): boolean {
-		return this.isRepeat && typeof this.run?.outcome === 'string' && this.run.outcome !== 'lost';
+		return this.isRepeat && ['waiting', 'running', 'asking'].some((state) => state === this.run?.outcome);
+	}
+
+	/** How far the block had got, if the next press goes on with an interrupted run. */
+	get progress(): Run['progress'] {
+		return this.isRepeat ? this.run?.progress : undefined;
 	}
 
 	get status(): string {
@@ -163,7 +168,8 @@ export class ButtonBar {
 		};
 		applyAppearance(box, appearance);
 		host.dataset['state'] = state;
-		if (isRepeat && !this.isBusy) fill('.run', 'again', file ? texts.saveAgain : texts.runAgain);
+		if (this.progress) fill('.run', 'run', texts.goOn);
+		else if (isRepeat && !this.isBusy) fill('.run', 'again', file ? texts.saveAgain : texts.runAgain);
 		else fill('.run', file ? 'save' : 'run', file ? texts.save(file) : texts.run(where));
 		fill('.machine', 'choose', file ? texts.on(where) : '');
 		fill('.status', state, status);
@@ -174,7 +180,7 @@ export class ButtonBar {
 		for (const part of ['.note', '.start']) find(part).hidden = !find(part).title;
 		if (note?.href) find<HTMLAnchorElement>('.start').href = note.href;
 		find('.run').ariaDisabled = String(this.isBusy);
-		for (const part of ['.run', '.machine']) find(part).classList.toggle('primary', !isRepeat);
+		for (const part of ['.run', '.machine']) find(part).classList.toggle('primary', !isRepeat || !!this.progress);
 		find('.status').hidden = !status;
 		find('.outline').hidden = find('.to-panel').hidden = current !== this || !this.run;
 		find('.to-panel').title = find('.to-panel').ariaLabel = texts.toPanel;

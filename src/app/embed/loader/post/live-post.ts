@@ -8,7 +8,7 @@ import { isShown } from './gap.ts';
 import { Notices } from './notices.ts';
 import { PanelLab } from './panel-lab.ts';
 import { PostWork } from './post-work.ts';
-import { fileOf, type Note, type Run } from './progress.ts';
+import { actionsLeft, fileOf, type Note, type Run } from './progress.ts';
 import { offerFor, seriesNote } from './questions.ts';
 
 /** What a post needs from the page, which may have other posts too. */
@@ -268,12 +268,12 @@ export class LivePost implements BarOwner, DockOwner {
 	#offerEarlier(bar: ButtonBar): void {
 		const { texts } = this.appearance;
 		const bars = [...this.#bars.values()];
-		const hasRun = ({ run }: ButtonBar): boolean => !!run && run.outcome !== 'lost';
+		const hasRun = ({ run }: ButtonBar): boolean => !!run && run.outcome !== 'lost' && actionsLeft(run) === 0;
 		// Skip blocks in inactive tabs, which are alternatives. Blocks in a closed <details> still count as steps.
 		const isStep = ({ element }: ButtonBar): boolean => isShown(element.closest('details:not([open])') ?? element);
 		const earlier = bars.slice(0, bars.indexOf(bar)).filter((other) => !hasRun(other) && isStep(other));
 		const count = earlier.length;
-		if (count === 0 || hasRun(bar) || this.#work.page.skipsEarlier) return this.#play([], bar);
+		if (count === 0 || hasRun(bar) || bar.progress || this.#work.page.skipsEarlier) return this.#play([], bar);
 		bar.offer({ lines: [texts.offer(count)], answers: [texts.runEarlier(count), texts.onlyThis] }, (answer) => {
 			if (answer === undefined) return;
 			this.#work.page.skipsEarlier = answer !== 0;
@@ -294,6 +294,7 @@ export class LivePost implements BarOwner, DockOwner {
 
 	async #run(lab: PanelLab, bar: ButtonBar, isHurried: boolean): Promise<void> {
 		const isRepeat = Array.isArray(bar.run?.outcome);
+		const { progress } = bar;
 		const run = bar.beginRun();
 		// The first block's setup applies to the whole post, so run it even if the reader skips that block.
 		const [first = bar] = this.#bars.values();
@@ -304,7 +305,9 @@ export class LivePost implements BarOwner, DockOwner {
 		const entry = { run, bar, setUp: unprepared.map(({ setupKey }) => setupKey) };
 		this.#queue.push(entry);
 		const setup = unprepared.flatMap(({ block }) => block.setup);
-		const answer = lab.send('block', { actions: bar.actions, setup, isHurried, isRepeat }) as Promise<ActionResult[]>;
+		const answer = lab.send('block', { actions: bar.actions, setup, isHurried, isRepeat, progress }) as Promise<
+			ActionResult[]
+		>;
 		run.outcome = await answer.catch(() => 'lost' as const);
 		// Discard the result if the cluster was reset or the reader navigated away.
 		if (!this.#queue.includes(entry)) return;
@@ -358,6 +361,7 @@ export class LivePost implements BarOwner, DockOwner {
 				return reply({ cluster: this.#plan.cluster, lab: this.#work.lab });
 			}
 			case 'save':
+				this.#noteProgress(news.progress);
 				return this.#save(news.lab);
 			case 'prepared':
 				this.#work.page.setUp.push(...(this.#queue[0]?.setUp ?? []));
@@ -372,6 +376,13 @@ export class LivePost implements BarOwner, DockOwner {
 			default:
 		}
 		this.#page.emit(this.found.source, news);
+	}
+
+	/** Stores the playing run as interrupted, which is what the next visit has to show unless it ends first. */
+	#noteProgress(progress: Run['progress']): void {
+		const [playing] = this.#queue;
+		if (progress && playing && !playing.isFirstPage)
+			this.#work.page.runs[playing.bar.planned.key] = { ...playing.run, outcome: 'interrupted', progress };
 	}
 
 	#save(lab?: string): void {

@@ -5,9 +5,10 @@ import { POST_PREFIX, postKeys } from '../../../storage/post-keys.ts';
 
 /**
  * Version of the stored format. Increase it whenever the format changes, and add a migration. Version 2 only adds optional
- * fields, which say whose entry it is.
+ * fields, which say whose entry it is. Version 3 adds interrupted runs, and where the hidden set-up ends. Entries of
+ * earlier versions are valid as they are.
  */
-const VERSION = 2;
+const VERSION = 3;
 /** Limits for all of a site's posts together. Browsers allow about five million characters per origin. */
 const LIMITS = { entries: 20, characters: 1_000_000 };
 /** An entry starts with a line that has its version, the time of the save, and the checksum of the JSON below. */

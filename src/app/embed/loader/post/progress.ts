@@ -1,6 +1,6 @@
 // One run of a code block: its actions and their outcome.
 import type { PostButtonTexts } from '../../../../languages/en/post-buttons.ts';
-import type { ActionResult, PostAction } from '../../../../post/post-types.ts';
+import type { ActionResult, BlockProgress, PostAction } from '../../../../post/post-types.ts';
 
 export interface Run {
 	/** The planned machine of each action. */
@@ -9,9 +9,18 @@ export interface Run {
 	file: string | undefined;
 	/** The machine that the reader selected, or ''. */
 	choice: string;
-	/** `lost` means that the lab didn't load, or that its simulation has stopped. */
-	outcome: 'waiting' | 'running' | 'asking' | 'lost' | ActionResult[];
+	/**
+	 * `lost` means that the lab didn't load, or that its simulation has stopped. `interrupted` means that the page was
+	 * closed or reloaded during the run.
+	 */
+	outcome: 'waiting' | 'running' | 'asking' | 'lost' | 'interrupted' | ActionResult[];
+	/** How far an interrupted run had got. */
+	progress?: BlockProgress;
 }
+
+/** Returns how many of an interrupted run's actions haven't started, or 0 for any other run. */
+export const actionsLeft = ({ machines, progress }: Run): number =>
+	progress ? machines.length - progress.results.length - (progress.typed ? 1 : 0) : 0;
 
 export type RunState = 'idle' | 'waiting' | 'running' | 'asking' | 'expected' | ActionResult['status'];
 
@@ -36,6 +45,11 @@ export function describeRun(run: Run | undefined, mayFail: boolean, texts: PostB
 	if (outcome === 'waiting' || outcome === 'asking') return [outcome, texts[outcome]];
 	if (outcome === 'running') return ['running', texts.running(texts.list([...new Set(machines)]))];
 	if (outcome === 'lost') return ['failed', texts.notRun];
+	if (outcome === 'interrupted') {
+		const [all, left] = [machines.length, actionsLeft(run)];
+		const where = texts.list([...new Set(machines.with(-1, run.progress?.typed?.machine ?? machines.at(-1)!))]);
+		return ['stopped', left > 0 ? texts.partlyStarted(all - left, all) : texts.started(where)];
+	}
 	const results = outcome.map((result, i) => ({ ...result, machine: result.ranOn ?? machines[i]! }));
 	const where = (some: typeof results): string => texts.list([...new Set(some.map(({ machine }) => machine))]);
 	const ended = (wanted: ActionResult['status']): typeof results =>
