@@ -5,7 +5,8 @@ import { MAX_FILE_LENGTH, scanFile } from '../redaction/setup/file-values.ts';
 import { Scan, type Found, type Knowledge } from '../redaction/setup/scan.ts';
 import { scanLine } from '../redaction/setup/shell-values.ts';
 import type { Entry } from './entry.ts';
-import { BEFORE_PASSWORD, FILE_PATH, namesSecret, NO_FILE, PASSWORDS, SUBSTITUTION } from './secret-words.ts';
+import { inMistypedCommand, restAfter } from './mistyped.ts';
+import { BEFORE_PASSWORD, FILE_PATH, namesSecret, PASSWORDS, SUBSTITUTION } from './secret-words.ts';
 
 /** A value at its place in a text. */
 export interface Hit {
@@ -31,9 +32,9 @@ const CONTEXT_LENGTH = 400;
 
 /**
  * Finds the passwords in a text, and in a brought file, everything that isn't known to be harmless.
- * @param fields the names of the password fields in the pages that the learner has seen
+ * @param secretNames the fields and variables whose use says that they're secret, although their names don't
  */
-export function findValues(entry: Text, known: Knowledge, fields: ReadonlySet<string> = new Set()): Findings {
+export function findValues(entry: Text, known: Knowledge, secretNames: ReadonlySet<string> = new Set()): Findings {
 	const { text, kind, name, isBrought = false } = entry;
 	const whole = Excerpt.of(text);
 	const found = (hits: Hit[]): Findings => ({
@@ -41,27 +42,27 @@ export function findValues(entry: Text, known: Knowledge, fields: ReadonlySet<st
 		unchecked: [],
 		isParsed: true
 	});
-	if (kind === 'unseen') return found([password(whole.slice(0, text.replace(/\n$/, '').length), programIn(name))]);
-	if (kind === 'address' || kind === 'form') return found(inRequest(whole, fields));
+	if (kind === 'unseen') return found(whole.matches(/\P{Cc}+/gu).map((part) => password(part, programIn(name))));
+	if (kind === 'address' || kind === 'form') return found(inRequest(whole, secretNames));
 
 	const scan = new Scan(known);
 	if (text.length > MAX_FILE_LENGTH) scan.isChecked = false;
 	else if (kind === 'nano' || kind === 'save') scanFile(name, whole, scan);
 	else scanLine(whole, scan);
 	const parsed = scan.found.flatMap((one): Hit[] => {
-		const isPassword = isOwnPassword(one, entry);
+		const isPassword = isOwnPassword(one, entry) || secretNames.has(one.label.replace(/=$/, ''));
 		const isLogin = /:\/\/.*:$/.test(one.label);
 		return isPassword || isBrought
 			? [{ ...one, excerpt: isLogin ? urlDecoded(one.excerpt) : one.excerpt, isPassword }]
 			: [];
 	});
-	const hits = [...parsed, ...(kind === 'command' ? parsed.flatMap((hit) => restOf(hit, whole)) : [])];
+	const hits = [...parsed];
 	const taken = new Set(hits.flatMap(({ excerpt }) => excerpt.places.map((place) => place?.[0])));
-	const misplaced = whole
-		.matches(NO_FILE)
-		.filter(({ text }) => !known.names.has(text))
-		.map((one) => password(one, 'secret create'));
-	for (const hit of [...partsOf(whole).flatMap((part) => byPattern(part, known)), ...misplaced]) {
+	const mistyped = kind === 'command' ? inMistypedCommand(whole, known.names).map((one) => password(...one)) : [];
+	const rests = parsed.flatMap(({ excerpt, label, isPassword }) =>
+		isPassword ? restAfter(whole, excerpt.places.findLast(Boolean)![1]).map((rest) => password(rest, label)) : []
+	);
+	for (const hit of [...partsOf(whole).flatMap((part) => byPattern(part, known)), ...mistyped, ...rests]) {
 		const positions = hit.excerpt.places.map((place) => place![0]);
 		if (positions.some((position) => taken.has(position))) continue;
 		for (const position of positions) taken.add(position);
@@ -76,12 +77,16 @@ export function findValues(entry: Text, known: Knowledge, fields: ReadonlySet<st
 
 const password = (excerpt: Excerpt, label: string): Hit => ({ excerpt, label, isPassword: true });
 
+/** Returns true for a label or a field such as `key=value` or `auth=ldap`. */
+const isPlainPair = (label: string, value: string): boolean =>
+	/^(?:key|auth)=$/.test(label) && /^[a-z]{1,8}$/.test(value);
+
 /** Returns the beginning of a command, which says who asked for a password. Its arguments may have another one. */
 const programIn = (command: string): string => /^[\w./-]*(?: [a-z]+){0,2}/.exec(command)![0];
 
 /** Returns true if the parser's value is named or used as a password. */
 function isOwnPassword({ value, label, excerpt, isPassword }: Found, { text, kind, name }: Text): boolean {
-	if (FILE_PATH.test(value)) return false;
+	if (FILE_PATH.test(value) || isPlainPair(label, value)) return false;
 	const position = excerpt.places.find(Boolean)![0];
 	const before = text.slice(Math.max(0, position - CONTEXT_LENGTH), position).replaceAll('\\\n', ' ');
 	// In YAML, a command can be a list.
@@ -98,17 +103,6 @@ function isOwnPassword({ value, label, excerpt, isPassword }: Found, { text, kin
 	return /^-|[=:] *$/.test(label)
 		? namesSecret(label.replace(/[=:] *$/, ''))
 		: /\b(?:pass(?:word|wd)?|auth|requirepass)\b/i.test(label);
-}
-
-/** Returns what follows an operator in an unquoted password such as `Tr0ub&dor3`. The shell takes it for a command. */
-function restOf({ excerpt, label }: Hit, line: Excerpt): Hit[] {
-	const end = excerpt.places.findLast(Boolean)![1];
-	const rest = /^[&;|<>()]\S+/.exec(line.text.slice(end, end + CONTEXT_LENGTH))?.[0] ?? '';
-	return line
-		.slice(end, end + rest.length)
-		.matches(/[^&;|<>()'"]+/g)
-		.filter(({ text }) => /[A-Z\d]/.test(text) && text.length > 1 && !text.includes('/'))
-		.map((part) => password(part, label));
 }
 
 /** Splits a text at the delimiters of sed's substitutions, so that a value doesn't run on across them. */
@@ -140,7 +134,8 @@ function byPattern(whole: Excerpt, { redactor }: Knowledge): Hit[] {
 			if (!/[\p{L}\p{N}]/u.test(excerpt.text)) return [];
 			const isExpanded = !single && /^\$[\w({]|^`|^\{\{|^[A-Z]+\($/.test(excerpt.text);
 			const isNamed = name === undefined || (namesSecret(name) && redactor.value(name, excerpt.text) !== excerpt.text);
-			return isNamed && !isExpanded && !FILE_PATH.test(excerpt.text) ? [password(excerpt.trimmed(), label)] : [];
+			const isOrdinary = FILE_PATH.test(excerpt.text) || isPlainPair(label, excerpt.text);
+			return isNamed && !isExpanded && !isOrdinary ? [password(excerpt.trimmed(), label)] : [];
 		})
 	);
 	return [...hashes, ...others];

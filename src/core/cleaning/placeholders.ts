@@ -102,7 +102,7 @@ class Plan {
 			isPlaceholder(text) ||
 			occurrences.some((one) => {
 				const own = text.split('').filter((_, i) => !isShared(one, i));
-				return one.places.length === text.length && own.length > 0 && isPlaceholder(own.join(''));
+				return one.places.length === text.length && isPlaceholder(own.join(''));
 			})
 		);
 	}

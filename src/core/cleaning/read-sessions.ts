@@ -2,7 +2,7 @@ import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
 import { Cells, Writing, type Entry, type Traced } from './entry.ts';
 import { Keyboard } from './keyboard.ts';
-import { Saves } from './saves.ts';
+import { MIN_BROUGHT_LENGTH, Saves } from './saves.ts';
 import type { Supplies } from './supplies.ts';
 import { Typing } from './typing.ts';
 import { watchReplay, type Replay, type Session } from './watch-replay.ts';
@@ -58,5 +58,14 @@ export function readSessions(
 		reading.texts.push(texts);
 		reading.replays.push(replay);
 	}
+	for (const entry of writing.entries)
+		if (entry.kind === 'nano') entry.isBrought = isPasted(entry, cells.times) && !supplies.hasMostOf(entry.text);
 	return reading;
+}
+
+/** Returns true if at least half of a text has arrived at one time. */
+function isPasted({ cells }: Traced, times: readonly number[]): boolean {
+	const groups = Map.groupBy(cells, (cell) => times[cell]);
+	groups.delete(undefined);
+	return [...groups.values()].some(({ length }) => length >= Math.max(MIN_BROUGHT_LENGTH, cells.length / 2));
 }

@@ -16,7 +16,7 @@ export function rewrite(
 	{ cells, positions, wiped }: Replacements
 ): Input[] {
 	const replaced = ({ text, cells: own }: Traced): string =>
-		own.map((cell, i) => (/[\r\n]/.test(text[i]!) ? undefined : cells.get(cell)) ?? text[i]).join('');
+		own.map((cell, i) => (/[^\P{Cc}\t]/u.test(text[i]!) ? undefined : cells.get(cell)) ?? text[i]).join('');
 	const originals = new SavedFiles(recording);
 	const cleaned = new SavedFileContents(recording.cluster);
 

@@ -3,7 +3,7 @@ import type { Input, Recording } from '../world/recording.ts';
 import { joined, sliced, untraced, type Entry, type Traced, type Writing } from './entry.ts';
 
 /** Nobody types this many characters before the editor first saves. */
-const MIN_BROUGHT_LENGTH = 16;
+export const MIN_BROUGHT_LENGTH = 16;
 
 /** Tracks the files that the page has saved, like `SavedFileContents`, but with their cells. */
 export class SavedFiles {

@@ -30,6 +30,7 @@ export const BEFORE_PASSWORD: readonly RegExp[] = [
 	/\b(?:redis|valkey)-cli(?=\s).*\s(?:-a|auth(?: +\S+)?) +["']?$/is,
 	/\b(?:curl|wget|ab)(?=\s).*\s(?:-[A-Za-z]{0,9}u|--user|-A)[= ]?["']?(?:[^\s:]{0,80}:["']?)?$/s,
 	/(?<![\w=.-])(?:htpasswd(?=\s).*\s-[A-Za-z]{0,9}b|openssl passwd\s)/s,
+	/\b(?:mysqladmin|mariadb-admin)(?=\s).*\spassword ["']?$|--plaintext[= ]["']?$/s,
 	/\brabbitmqctl +(?:add_user|change_password|authenticate_user) +\S+ +["']?$/
 ];
 
@@ -57,7 +58,7 @@ export const PASSWORDS: readonly RegExp[] = [
 	String.raw`^ *auth +(?:\S+ +)?(?:${QUOTED}|(?<bare>[^\s'"]+))`,
 	String.raw`\bacl +setuser [^>\n]{1,200}>(?<bare>[^\s'"]+)`,
 	// SQL.
-	String.raw`(?<![\w$-])(?:identified(?: with \w+)? by |password(?: for \S+ ?= ?|[ (]))(?:${QUOTED})`,
+	String.raw`(?<![\w$-])(?:identified(?:\s+with \w+)?\s+by\s+|password(?: for \S+ ?= ?|[ (]))(?:${QUOTED})`,
 	// Addresses and headers.
 	String.raw`:\/\/[^\s:/@]{0,80}:(?<bare>[^\s/]+)@`,
 	String.raw`\bhttps?:\/\/(?<bare>[^\s:/@]+)@`,
@@ -71,9 +72,9 @@ export const PASSWORDS: readonly RegExp[] = [
 	String.raw`\b(?<bare>SWM(?:TKN|KEY)-\d-[\w+/=-]{20,}|(?:gh[pousr]_|github_pat_|glpat-|dckr_pat_)[\w-]{16,})`
 ].map((source) => new RegExp(source, 'dgim'));
 
-/** Matches a secret's contents where the name of a file belongs, which is a common mistake. */
-export const NO_FILE =
-	/(?<=\bsecret create \S{1,80} ['"]?)(?=[^\s'"]*[A-Z\d])[^\s'"./$;|&<-][^\s'"/;|<]{5,}(?<!\.[a-z]{2,4})(?=['"]?$)/gm;
+/** Matches a variable that's printed into a program that takes a password, and captures its name. */
+export const PIPED_VARIABLE =
+	/\b(?:echo|printf) [^|$\n]{0,20}\$\{?(\w{1,80})\}?["']? ?\|[^|\n]{0,200}(?:--password-stdin|passwd|secret create)/g;
 
 /** Matches a substitution of sed, and captures what it looks for and what it puts there. */
 export const SUBSTITUTION = /(?<=\bsed .{0,300})\bs([/|#])(.*?)(?<!\\)\1(.*?)(?<!\\)\1/dg;

@@ -11,6 +11,8 @@ const VOCABULARY = [
 	'services environment networks volumes secrets configs external healthcheck placement constraints localhost password PASSWORD'
 ].join('\n');
 
+const SUPPLIED_SHARE = 0.85;
+
 /** What lessons, posts and examples have supplied. Everybody can read it there, so it needn't be hidden. */
 export class Supplies {
 	private readonly texts: string[];
@@ -25,10 +27,14 @@ export class Supplies {
 		this.lines = new Set(this.all.split('\n').flatMap((line) => [line.trim(), line.slice(1).trim()]));
 	}
 
-	/** Returns true if at least half of a file's lines are supplied. */
+	hasLine(line: string): boolean {
+		return this.lines.has(line.trim());
+	}
+
+	/** Returns true for a supplied file with a few changes. Lines such as `ports:` don't count, because all stack files have them. */
 	hasMostOf(text: string): boolean {
-		const lines = text.split('\n').flatMap((line) => line.trim() || []);
-		return lines.filter((line) => this.lines.has(line)).length * 2 >= lines.length;
+		const lines = text.split('\n').filter((line) => /[^\s:]/.test(line.trimEnd().slice(-1)));
+		return lines.filter((line) => this.hasLine(line)).length >= lines.length * SUPPLIED_SHARE;
 	}
 
 	/** Returns true if the value is supplied. A plain word such as `manager` has to be a password there, too. */

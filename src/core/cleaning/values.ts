@@ -1,11 +1,13 @@
 import { fromBase64 } from '../formats/base64.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
+import { PROGRAMS } from '../redaction/harmless.ts';
 import { isDistinctive } from '../redaction/hidden.ts';
 import { Excerpt } from '../redaction/setup/excerpt.ts';
 import { baseName, Knowledge } from '../redaction/setup/scan.ts';
 import { NO_CELL, type Cell, type Entry } from './entry.ts';
 import { findValues, passwordFields, urlDecoded, type Findings, type Hit } from './find-values.ts';
 import type { Reading } from './read-sessions.ts';
+import { PIPED_VARIABLE } from './secret-words.ts';
 import { positionsOf, wholeWords, type Supplies } from './supplies.ts';
 import type { Output } from './watch-replay.ts';
 
@@ -63,7 +65,7 @@ class Search {
 	private readonly claimed = new Map<Entry, Set<number>>();
 	private readonly entered: Entry[];
 	private readonly drafts: Entry[];
-	private readonly fields: Set<string>;
+	private readonly secretNames: Set<string>;
 	private readonly findings = new Map<string, Findings>();
 
 	constructor(
@@ -77,9 +79,11 @@ class Search {
 		const entries = [...new Set([...all.values(), ...reading.versions.values()])];
 		this.entered = entries.filter(({ isDraft }) => !isDraft);
 		this.drafts = entries.filter(({ isDraft }) => isDraft);
-		this.fields = new Set(
+		this.secretNames = new Set(
 			reading.replays.flatMap(({ outputs }) => outputs.flatMap(({ text }) => passwordFields(text)))
 		);
+		for (const { text } of this.entered)
+			for (const [, name] of text.matchAll(PIPED_VARIABLE)) this.secretNames.add(name!);
 		for (const { names } of reading.replays) for (const name of names) this.known.names.add(name);
 		for (const { kind, name } of entries) if (kind === 'save' || kind === 'nano') this.known.names.add(baseName(name));
 	}
@@ -92,7 +96,7 @@ class Search {
 			for (const hit of this.find(entry).hits.toSorted((a, b) => b.excerpt.text.length - a.excerpt.text.length))
 				this.claim(this.valueOf(hit), entry, placesOf(hit.excerpt));
 		const inDrafts = this.drafts.flatMap((entry) => this.find(entry).hits.map((hit) => ({ entry, hit })));
-		for (const hit of this.inReplays()) this.valueOf(hit);
+		for (const hit of [...this.inReplays(), ...this.keyLines()]) this.valueOf(hit);
 		for (const { hit } of inDrafts) if (hit.isPassword && hit.excerpt.text.length >= PIECE_LENGTH) this.valueOf(hit);
 		for (const { text, label, isPassword } of [...this.values.values()]) {
 			const decoded = isPassword && BASE64.test(text) ? fromBase64(text).trim() : '';
@@ -121,7 +125,7 @@ class Search {
 
 	private find(entry: Entry): Findings {
 		const key = [entry.kind, entry.kind === 'command' ? '' : entry.name, entry.isBrought, entry.text].join('\0');
-		if (!this.findings.has(key)) this.findings.set(key, findValues(entry, this.known, this.fields));
+		if (!this.findings.has(key)) this.findings.set(key, findValues(entry, this.known, this.secretNames));
 		return this.findings.get(key)!;
 	}
 
@@ -134,13 +138,26 @@ class Search {
 
 	/** Returns the passwords that programs have got. They may have come through variables, pipes and files. */
 	private inReplays(): Hit[] {
-		return this.reading.replays.flatMap(({ argumentLists, variables, secrets }) => [
+		return this.reading.replays.flatMap(({ argumentLists, variables, secrets, edited }) => [
+			...edited.flatMap(
+				({ path, text }) => this.find({ text, cells: [], kind: 'save', name: path, isDraft: false }).hits
+			),
 			...[
 				...argumentLists.map((words) => words.map(shellQuote).join(' ')),
 				...[...variables].map((pair) => `env ${shellQuote(pair)}`)
 			].flatMap((text) => this.find({ text, cells: [], kind: 'command', name: '', isDraft: false }).hits),
 			...[...secrets].filter(Boolean).map((text) => ({ excerpt: Excerpt.of(text), label: 'secret', isPassword: true }))
 		]);
+	}
+
+	/** Returns the lines of private keys that were pasted at a prompt, where each is a command of its own. */
+	private keyLines(): Hit[] {
+		const all = this.entered.flatMap(({ kind, text }) => (kind === 'command' ? text : [])).join('\n');
+		return [...all.matchAll(/PRIVATE KEY-----\n((?:[\w+/=]+\n)+)/g)].flatMap(([, lines]) =>
+			Excerpt.of(lines!)
+				.matches(/.+/g)
+				.map((excerpt) => ({ excerpt, label: 'PRIVATE KEY', isPassword: true }))
+		);
 	}
 
 	private claim(value: Value, entry: Entry, places: Occurrence['places'], offset = 0): void {
@@ -156,17 +173,17 @@ class Search {
 		const { text, isPassword } = value;
 		const isUnique = isDistinctive(text) && !this.supplies.isCommon(text);
 		const isOwnWord = text.length >= MIN_REPEAT_LENGTH && !/^\d+$/.test(text) && !this.isCommon(text);
-		if (!isUnique && !(isPassword && isOwnWord)) return;
+		if (isCommand(text) || (!isUnique && !(isPassword && isOwnWord))) return;
 		for (const entry of [...this.entered, ...this.drafts])
 			for (const { plain, places } of formsOf(entry))
 				for (const at of isUnique ? positionsOf(plain, text) : wholeWords(plain, text))
-					this.claim(value, entry, places(at, at + text.length));
+					if (isUnique || !isInHostName(plain, at, text.length)) this.claim(value, entry, places(at, at + text.length));
 	}
 
 	private claimPieces(values: readonly Value[]): void {
 		const pieces = new Map<string, { value: Value; offset: number }>();
 		for (const value of values)
-			if (value.isPassword && !isPlaceholder(value.text))
+			if (value.isPassword && !isPlaceholder(value.text) && !isCommand(value.text))
 				for (let offset = value.text.length - PIECE_LENGTH; offset >= 0; offset--)
 					pieces.set(value.text.slice(offset, offset + PIECE_LENGTH), { value, offset });
 		if (pieces.size === 0) return;
@@ -186,7 +203,8 @@ class Search {
 					const piece = plain.slice(at, at + length);
 					const isTelling = value.text.length <= LONG.value ? length >= PIECE_LENGTH : length >= LONG.piece;
 					if (!isTelling || piece.split(/\s+/).every((word) => this.isCommon(word))) continue;
-					this.claim(value, entry, places(at, at + length), offset);
+					const isHost = piece === value.text && isInHostName(plain, at, length);
+					if (!isHost) this.claim(value, entry, places(at, at + length), offset);
 					at += length - 1;
 				}
 	}
@@ -211,7 +229,24 @@ class Search {
 		value.isSupplied =
 			printed !== undefined ||
 			this.supplies.has(text, isPassword) ||
+			(!isPassword && this.isShownAnyway(text)) ||
 			this.reading.replays.some(({ swarmKeys }) => swarmKeys.has(text));
+	}
+
+	/** Returns true if a brought file's value is a name, or is harmless in another setting, which may have to match it. */
+	private isShownAnyway(text: string): boolean {
+		const isValueAt = (entry: Entry, at: number): boolean =>
+			/[=:] ?["']?$/.test(entry.text.slice(Math.max(0, at - 3), at)) && !this.claimed.get(entry)?.has(at);
+		return (
+			!isDistinctive(text) &&
+			(this.known.names.has(text) ||
+				this.entered.some(
+					(entry) =>
+						entry.isBrought &&
+						this.find(entry).isParsed &&
+						wholeWords(entry.text, text).some((at) => isValueAt(entry, at))
+				))
+		);
 	}
 
 	private printedBefore(text: string, t: number): Value['printed'] {
@@ -248,6 +283,7 @@ class Search {
 				const positions = plainPlaces(from, to).flatMap(([at]) =>
 					/\s/.test(entry.text[at]!) || (!isParsed && checked.has(entry.cells[at]!)) ? [] : at
 				);
+				if (isParsed && this.supplies.hasLine(entry.text.slice(from - 1, to))) continue;
 				if (isPlaceholder(positions.map((at) => entry.text[at]).join(''))) continue;
 				parts.set(entry.name, [...(parts.get(entry.name) ?? []), ...positions.map((at) => entry.cells[at]!)]);
 			}
@@ -259,6 +295,12 @@ class Search {
 /** Returns true for a text that cleaning can have left, such as `xxxxxxx2`. */
 export const isPlaceholder = (text: string): boolean =>
 	/^[x\d_\s]*$/.test(text) && text.replace(/\D/g, '').length <= text.replace(/[^x]/g, '').length + 1;
+
+/** Returns true for a command that was meant for the shell, and that a prompt has got instead. */
+const isCommand = (text: string): boolean => PROGRAMS.has(/^\S+(?= )/.exec(text)?.[0] ?? '');
+
+const isInHostName = (text: string, at: number, length: number): boolean =>
+	/\w\.$/.test(text.slice(Math.max(0, at - 2), at)) || /^\.[a-z]/.test(text.slice(at + length, at + length + 2));
 
 const plainPlaces = (from: number, to: number): Occurrence['places'] =>
 	Array.from({ length: to - from }, (_, i) => [from + i, from + i + 1] as const);

@@ -3,6 +3,7 @@ import { SETTLING_MS } from '../grading/work-limit.ts';
 import type { Lesson } from '../lesson/lesson-types.ts';
 import { attachRunner } from '../lesson/run/attach-runner.ts';
 import { namesIn } from '../redaction/names.ts';
+import { fullPath } from '../world/file-inputs.ts';
 import { outcomeOf, type Outcome } from '../world/outcome.ts';
 import type { Input, Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
@@ -34,6 +35,8 @@ export interface Replay {
 	/** The distinct argument lists of programs, after the shell has expanded them. */
 	argumentLists: (readonly string[])[];
 	secrets: Set<string>;
+	/** The files that sed has left. Its arguments don't say which value is a password. */
+	edited: { path: string; text: string }[];
 	/** The variables of services, as `NAME=value`. */
 	variables: Set<string>;
 	/** The join tokens and unlock keys. A card can fill one in that was never printed. */
@@ -61,6 +64,7 @@ export function watchReplay(
 		outputs: [],
 		argumentLists: [],
 		secrets: new Set(),
+		edited: [],
 		variables: new Set(),
 		swarmKeys: new Set(),
 		names: new Set(),
@@ -113,7 +117,8 @@ export function watchReplay(
 }
 
 /** Collects programs' arguments and outputs, and the contents of secrets. Returns a function that adds another output. */
-function watchPrograms({ sim }: World, { outputs, argumentLists, secrets }: Replay): (text: string) => void {
+function watchPrograms(world: World, { outputs, argumentLists, secrets, edited }: Replay): (text: string) => void {
+	const { sim } = world;
 	const seen = new Set<string>();
 	const isNew = (text: string): boolean => !seen.has(text) && !!seen.add(text);
 	let count = 0;
@@ -131,6 +136,11 @@ function watchPrograms({ sim }: World, { outputs, argumentLists, secrets }: Repl
 			return (code, output) => {
 				ended?.(code, output);
 				addOutput(output ?? '');
+				if (program.argv[0] !== 'sed' || program.container !== '') return;
+				for (const path of program.argv.slice(2).map((word) => fullPath(word, program.cwd))) {
+					const text = world.readFile(program.machine, path);
+					if (text && isNew(`${path}\0${text}`)) edited.push({ path, text });
+				}
 			};
 		},
 		secretCreated(id, data) {

@@ -29,7 +29,7 @@ function decode(page: Page, gif: Buffer): Promise<{ width: number; ms: number; s
 }
 
 it("saves a request's story as a GIF without its password, and links it to the same diagram", async () => {
-	const page = await site.open('#/sandbox');
+	const page = await site.open('#/sandbox', { reducedMotion: 'reduce' });
 	await startSandbox(page, 1, 2);
 	await page.evaluate(async () => {
 		window.swarmlab.speed(10);
@@ -93,7 +93,7 @@ it.each([
 	{ story: 'a lost node', machine: 'wrk1' },
 	{ story: 'an election', machine: 'mgr1' }
 ])('moves in at least four scenes of $story', { tags: 'full' }, async ({ machine }) => {
-	const page = await site.open('#/sandbox');
+	const page = await site.open('#/sandbox', { reducedMotion: 'reduce' });
 	await startSandbox(page, 3, 2);
 	const start = await page.evaluate(async (machine) => {
 		window.swarmlab.speed(100);

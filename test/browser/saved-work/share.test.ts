@@ -218,7 +218,7 @@ describe('a link to a session', () => {
 		const page = await sandbox();
 		// Random text keeps the link long even after compression.
 		const noise = Array.from({ length: 6500 }, () => Math.floor(Math.random() * 36).toString(36)).join('');
-		await page.evaluate((text) => window.swarmlab.type(`# ${text}\r`), noise);
+		await page.evaluate((text) => window.swarmlab.type(`true ${text}\r`), noise);
 		await prompted(page, 'mgr1');
 		await page.getByRole('button', { name: en.top.share }).click();
 		const menu = page.getByRole('dialog', { name: en.top.share });

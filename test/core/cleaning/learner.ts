@@ -91,7 +91,9 @@ export function everythingIn(recording: Recording): string {
 		keys,
 		keys.replace(/\x1b\[[\d;]*[A-D~]|\p{Cc}/gu, ''),
 		texts,
-		texts.replace(/(?:%[\da-f]{2})+/gi, (bytes) => Buffer.from(bytes.replaceAll('%', ''), 'hex').toString()),
+		`${texts}\n${keys}`.replace(/(?:%[\da-f]{2})+/gi, (bytes) =>
+			Buffer.from(bytes.replaceAll('%', ''), 'hex').toString()
+		),
 		...EXPORT_FORMATS.map((format) => exportSession(recording, createWorld, format, titles))
 	].join('\n');
 }

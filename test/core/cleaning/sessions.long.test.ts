@@ -3,7 +3,17 @@ import { cleanSessions } from '../../../src/core/cleaning/clean.ts';
 import { keystrokeSamples } from '../../../src/core/grading/rhythm.ts';
 import { withWholeFiles } from '../../../src/core/world/file-inputs.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
-import { BACKSPACE, clean, commandsIn, createWorld, everythingIn, expectCleaned, Learner, UP } from './learner.ts';
+import {
+	BACKSPACE,
+	clean,
+	commandsIn,
+	createWorld,
+	everythingIn,
+	expectCleaned,
+	Learner,
+	LEFT,
+	UP
+} from './learner.ts';
 
 const lastFile = ({ inputs, cluster }: Recording): string | undefined =>
 	withWholeFiles(inputs, cluster).findLast((input) => input.type === 'file')?.text;
@@ -23,6 +33,8 @@ describe('cleaning leaves alone', () => {
 		'docker run --rm -e REGISTRY_AUTH=htpasswd -e REGISTRY_HTTP_TLS_KEY=/certs/domain.key -u 1000:1000 -p $PORT:80 alpine true',
 		'docker login -u ada -p "$PASSWORD"; export TOKEN=$(cat token.txt)',
 		'openssl rand -hex 16 | docker secret create key -',
+		'docker node update --label-add key=value wrk1; docker run -e DB_PASSWORD nginx:1.27 true; export API_TOKEN DB_HOST',
+		'echo $(date) | docker secret create when -; echo hello | grep secret',
 		'openssl rand -hex 16 > Key2.txt; docker secret create key2 Key2.txt',
 		'mkdir -p shop/conf; ping -c 1 wrk1; uname -a; grep password notes; echo hello > index.html',
 		`dokc${BACKSPACE}${BACKSPACE}cker node ls`
@@ -65,6 +77,29 @@ describe('cleaning leaves alone', () => {
 		expect(commandsIn(clean(learner.recording()).recording)).toEqual([
 			'docker service create -d --name db -e POSTGRES_PASSWORD=xxxxxxx1 postgres'
 		]);
+	});
+
+	it("a database's name that another setting shows anyway", () => {
+		const recording = new Learner().save('.env', 'MARIADB_DATABASE=shopdb\nWORDPRESS_DB_NAME=shopdb\n').recording();
+		expect(clean(recording).values).toEqual([]);
+	});
+
+	it('a command that a prompt has swallowed before, and a host that has a password in its name', () => {
+		const lines = ['docker service create -d --name web nginx', 'export PW=orchard HOST=shop.orchard.com'];
+		const learner = new Learner().enter('read -s PW').enter(lines[0]).enter(lines[0]).enter(lines[1]);
+		expect(commandsIn(clean(learner.recording()).recording).slice(1)).toEqual([
+			lines[0],
+			'export PW=xxxxxx2 HOST=shop.orchard.com'
+		]);
+	});
+
+	it("a card's keys at a password prompt, and a typo that's corrected to a supplied password", () => {
+		const learner = withFile('/root/.env', 'DB_PASSWORD=oolong\n')
+			.enter('read -s PW')
+			.send('\x05\x15oolong\r')
+			.wait(500);
+		learner.enter('export PW=oolng').enter(`${UP}${LEFT}${LEFT}o`);
+		expect(clean(learner.recording()).values).toEqual([]);
 	});
 
 	it('the values that the learner keeps', () => {
@@ -158,6 +193,23 @@ describe('a cleaned session', () => {
 			.enter("sed -i 's/DB_PASSWORD=.*/DB_PASSWORD=Second222/' .env");
 		const { recording } = expectCleaned(learner.recording(), ['First111', 'Second222']);
 		expect(commandsIn(recording)[1]).toBe("sed -i 's/DB_PASSWORD=.*/DB_PASSWORD=xxxxxxxx2/' .env");
+	});
+
+	it('has no value from a brought file that has many lines in common with a supplied one, or from one pasted into nano', () => {
+		const stack = (more: string): string =>
+			`services:\n  web:\n    image: nginx\n    ports:\n      - 80:80\n    environment:\n${more}`;
+		const learner = withFile('/root/compose.yaml', stack('      MODE: prod\n')).save(
+			'mine.yaml',
+			stack('      STRIPE: First111\n')
+		);
+		learner.enter('nano .env').send('A=1\rSTRIPE_LIVE=Second222\r').wait(100).type('\x18y\r');
+		expectCleaned(learner.recording(), ['First111', 'Second222']);
+	});
+
+	it('has no line of a private key that was pasted at the prompt', () => {
+		const lines = ['MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSjAgEAAoIBAQC7VJTUt9Us8cKj', 'MzEfYyjiWA4R4Mg=='];
+		const key = ['-----BEGIN PRIVATE KEY-----', ...lines, '-----END PRIVATE KEY-----', ''].join('\r');
+		expectCleaned(new Learner().send(key).wait(1000).recording(), lines);
 	});
 
 	it('has no earlier attempt at a secret', () => {
