@@ -38,8 +38,8 @@ export class Writing {
 	readonly erasures: Erasure[] = [];
 	/** Maps the cells of a search in the history to the cells that it found. */
 	readonly copies = new Map<Cell, Cell>();
-	/** The characters that a key such as Ctrl-W may have stopped at, each with a neutral character of the same class. */
-	readonly wordEnds = new Map<Cell, string>();
+	/** The characters that an editor or the shell has acted on, such as a space before Ctrl-W, each with one that has the same effect. */
+	readonly signs = new Map<Cell, string>();
 
 	erase({ cells }: Traced, from: number, to: number): void {
 		this.erasures.push({ cells: cells.slice(from, to), after: cellBefore(cells, from) });

@@ -64,6 +64,7 @@ export function chooseReplacements(
 		else if (isNew) plan.hide([value], reprinted);
 		else plan.fill(cellsOf(value));
 	}
+	plan.hideAbandoned();
 	plan.hideErased();
 	const wiped = new Set([...inventory.unchecked].flatMap(([path, cells]) => (kept.has(path) ? [] : cells)));
 	plan.wipe([...wiped]);
@@ -82,6 +83,8 @@ class Plan {
 	private readonly slots = new Map<Cell, Slot>();
 	/** The cells that hidden values follow. What was erased there was an earlier attempt at the value. */
 	private readonly anchors = new Set<Cell>();
+	/** The beginnings of commands, up to a hidden value. */
+	private readonly beginnings = new Set<string>();
 	private readonly placeholders = new Map<string, string>();
 	private readonly used = new Set<string>();
 	private number = 0;
@@ -141,6 +144,15 @@ class Plan {
 				this.fill(cells);
 	}
 
+	/** Hides what abandoned commands have where a similar command has a hidden value. */
+	hideAbandoned(): void {
+		const lengths = new Set([...this.beginnings].map(({ length }) => length));
+		for (const { text, cells, isDraft } of this.writing.entries)
+			for (const start of isDraft ? lengths : [])
+				if (this.beginnings.has(text.slice(0, start)))
+					this.fill(cells.slice(start, start + /^[^\s'"]*/.exec(text.slice(start))![0].length));
+	}
+
 	/** Hides those of the cells that no program has got. */
 	fill(cells: readonly Cell[]): void {
 		this.wipe(cells.filter((cell) => !this.inventory.entered.has(cell) && !this.keptCells.has(cell)));
@@ -148,7 +160,7 @@ class Plan {
 
 	wipe(cells: readonly Cell[]): void {
 		for (const cell of cells)
-			if (cell !== NO_CELL && !this.cells.has(cell)) this.cells.set(cell, this.writing.wordEnds.get(cell) ?? FILLER);
+			if (cell !== NO_CELL && !this.cells.has(cell)) this.cells.set(cell, this.writing.signs.get(cell) ?? FILLER);
 	}
 
 	/** Returns a slot for each of the value's characters, joined with those of its keystrokes. */
@@ -170,7 +182,7 @@ class Plan {
 				const slot = slots[index]!;
 				if (this.keptCells.has(cell) || (cell === NO_CELL && hasSuppliedPart)) slot.root.character = characters[index];
 				else if (cell !== NO_CELL) {
-					slot.root.character ??= this.writing.wordEnds.get(cell);
+					slot.root.character ??= this.writing.signs.get(cell);
 					this.slots.get(cell)?.join(slot);
 					this.slots.set(cell, slot);
 				}
@@ -213,6 +225,7 @@ class Plan {
 			const inFile = entry.kind === 'save' ? (this.positions.get(entry) ?? new Map<number, string>()) : undefined;
 			if (inFile) this.positions.set(entry, inFile);
 			const start = places[0]![0];
+			if (entry.kind === 'command' && start > 0) this.beginnings.add(entry.text.slice(0, start));
 			this.anchors.add(cellBefore(entry.cells, start));
 			if (/["']/.test(entry.text[start - 1] ?? '')) this.anchors.add(cellBefore(entry.cells, start - 1));
 			for (const { index, positions } of charactersIn(value, occurrence)) {

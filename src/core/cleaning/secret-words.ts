@@ -2,7 +2,7 @@
 // values such as `GREETING=hello`.
 
 const SECRET_WORD =
-	/(?:pass(?:word|wd|wort|phrase|code)?|pwd?|secret|token|key|auth|cred(?:ential)?s?|salt)\d*$|^pin\d*$/;
+	/(?:pass(?:phrase|code)?|pas{1,3}(?:w[a-z]{1,4}|ow?rd)|pwd?|secret|token|key|auth|cred(?:ential)?s?|salt)\d*$|^pin\d*$/;
 const ORDINARY_WORD = /^(?:bypass|compass|monkey|hotkey|turkey|oauth\d?)$/;
 /** Matches the last word of a name that only says something about a secret, as in `DB_PASSWORD_FILE`. */
 const ABOUT =
@@ -36,7 +36,7 @@ export const BEFORE_PASSWORD: readonly RegExp[] = [
 
 const QUOTED = String.raw`'(?<single>[^'\s][^'\n]*)|"(?<double>(?:[^"\s\\]|\\.)(?:[^"\n\\]|\\.)*)`;
 
-const NAME = String.raw`(?<name>[\w.-]{0,60}(?:pass|pw|secret|token|key|auth|pin|cred|salt)[\w.-]{0,40})`;
+const NAME = String.raw`(?<name>[\w.-]{0,60}(?:pas|pw|secret|token|key|auth|pin|cred|salt)[\w.-]{0,40})`;
 /** In a query, a list of options or a connection string, a value ends where the next setting begins. */
 const IN_LIST = String.raw`(?<bare>(?!=)(?:(?![&;,][\w ]{1,40}=|;(?![^\s'"]))[^\s'"])+)`;
 

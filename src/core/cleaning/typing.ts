@@ -1,3 +1,4 @@
+import { expandHistory } from '../shell/line-editor/history.ts';
 import type { ObservedEdit, Purpose, TypingObserver } from '../sim/typing-observer.ts';
 import { changeBetween } from '../world/file-inputs.ts';
 import { joined, NO_CELL, sliced, untraced, type Entry, type Traced, type Writing } from './entry.ts';
@@ -74,6 +75,10 @@ export class Typing implements TypingObserver {
 		if (purpose.isContinued) this.unlist(terminal.command);
 		Object.assign(terminal, { command: entry, input: undefined });
 		this.command = entry.text;
+		// The shell refuses a line with `"Hello!World"`, and has to refuse it with the placeholder, too.
+		const expanded = expandHistory(editor.line.text, []);
+		const at = 'error' in expanded ? editor.line.text.indexOf(expanded.error.split(': ')[0]!) : -1;
+		if (at >= 0) this.writing.signs.set(editor.line.cells[at]!, '!');
 	}
 
 	read(id: object, text: string, { canonical, isSecret }: { canonical: boolean; isSecret: boolean }): void {
@@ -152,7 +157,7 @@ export class Typing implements TypingObserver {
 		const match = WORD_KEY.exec(key);
 		if (!match) return;
 		for (const { 0: end, index } of text.matchAll(match.groups!['letters'] ? /[^\p{L}\p{N}]/gu : /\s/g))
-			this.writing.wordEnds.set(cells[index]!, end === ' ' ? ' ' : '_');
+			this.writing.signs.set(cells[index]!, end === ' ' ? ' ' : '_');
 	}
 
 	private list(editor: Editor, isDraft: boolean): Entry {

@@ -239,7 +239,7 @@ class Search {
 			/[=:] ?["']?$/.test(entry.text.slice(Math.max(0, at - 3), at)) && !this.claimed.get(entry)?.has(at);
 		return (
 			!isDistinctive(text) &&
-			(this.known.names.has(text) ||
+			([...this.known.names].some((name) => wholeWords(name, text).length > 0) ||
 				this.entered.some(
 					(entry) =>
 						entry.isBrought &&
@@ -294,7 +294,7 @@ class Search {
 
 /** Returns true for a text that cleaning can have left, such as `xxxxxxx2`. */
 export const isPlaceholder = (text: string): boolean =>
-	/^[x\d_\s]*$/.test(text) && text.replace(/\D/g, '').length <= text.replace(/[^x]/g, '').length + 1;
+	/^[x\d_!\s]*$/.test(text) && text.replace(/\D/g, '').length <= text.replace(/[^x]/g, '').length + 1;
 
 /** Returns true for a command that was meant for the shell, and that a prompt has got instead. */
 const isCommand = (text: string): boolean => PROGRAMS.has(/^\S+(?= )/.exec(text)?.[0] ?? '');

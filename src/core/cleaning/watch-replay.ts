@@ -82,7 +82,7 @@ export function watchReplay(
 			for (const { swarm } of view.stores.values())
 				for (const key of swarm ? [swarm.workerToken, swarm.managerToken, swarm.unlockKey] : [])
 					replay.swarmKeys.add(key);
-		} else if (event.type === 'visit') count(`visit ${event.status} ${event.failure ?? ''}`);
+		} else if (event.type === 'visit') count(`visit ${event.status} ${JSON.stringify(event.failure)}`);
 		else if (event.type === 'journey' && event.by !== 'visitor') count(`${event.by} ${event.status} ${event.failedAt}`);
 		else if (event.type === 'service.change')
 			for (const pair of Object.entries(event.service.settings?.value.env ?? {})) replay.variables.add(pair.join('='));

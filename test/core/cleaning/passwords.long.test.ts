@@ -110,6 +110,7 @@ describe('a password is found', () => {
 		'docker run -e DB_PASSWORD: § nginx',
 		'docker run -e DB_PASSWORD= Z§ nginx',
 		'export DB_PASSWORD=correct §',
+		'export DB_PASSWROD=§',
 		'X=§; echo $X | docker login -u ada --password-stdin',
 		'echo DB_PASSWORD=old > .env; sed -i s/old/§/ .env',
 		'mysqladmin -u root password §',

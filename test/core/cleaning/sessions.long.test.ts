@@ -212,6 +212,18 @@ describe('a cleaned session', () => {
 		expectCleaned(new Learner().send(key).wait(1000).recording(), lines);
 	});
 
+	it('needs no password that the shell has refused because of its `!`', () => {
+		const learner = new Learner()
+			.enter('echo "Hello!World99" | docker secret create a -')
+			.enter("echo 'Hello!World99' | docker secret create a -");
+		expect(expectCleaned(learner.recording(), ['Hello', 'World99']).needed).toEqual([]);
+	});
+
+	it('has no password from a command that was given up and typed again with another', () => {
+		const learner = new Learner().enter('echo Old44Secret | docker sec\x15echo NewOne4711 | docker secret create a -');
+		expectCleaned(learner.recording(), ['Old44Secret', 'NewOne4711']);
+	});
+
 	it('has no earlier attempt at a secret', () => {
 		const learner = new Learner().enter("echo 'OldPassw0rd'\x17'NewOne4711' | docker secret create s -");
 		expect(expectCleaned(learner.recording(), ['OldPassw0rd', 'NewOne4711']).needed).toEqual([]);
