@@ -54,7 +54,6 @@ describe("the worker's lazy modules", () => {
 				'goal-facts',
 				'lesson-error',
 				'lists',
-				'reading-programs',
 				'services',
 				'tree',
 				'visitors-args'
