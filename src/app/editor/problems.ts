@@ -1,4 +1,4 @@
-import type { Finding } from '../../core/docker/compose/check.ts';
+import type { StackFinding } from '../../core/docker/compose/check.ts';
 import type { EditorTexts } from '../../languages/en/editor.ts';
 import type { Lookalike } from '../../core/formats/lookalikes.ts';
 
@@ -24,7 +24,7 @@ export const sentenceOf = ({ docker, text }: Problem): string => [docker, text].
 export function problemsOf(
 	text: string,
 	odd: readonly Lookalike[],
-	findings: readonly Finding[],
+	findings: readonly StackFinding[],
 	machine: string,
 	t: EditorTexts
 ): Problem[] {
@@ -42,14 +42,14 @@ export function problemsOf(
 const HARMLESS_KEYS = ['restart', 'container_name', 'expose', 'links', 'depends_on'];
 
 /** Ranks a finding: the deploy fails, a service can't run, a value is lost, a setting is lost, or little changes. */
-function harmOf(finding: Finding): number {
+function harmOf(finding: StackFinding): number {
 	if (finding.kind === 'error') return 4;
 	if (finding.kind === 'misread') return finding.cause === 'spread' ? 1 : 3;
 	if (finding.kind === 'unset') return 2;
 	return HARMLESS_KEYS.includes(finding.key) ? 0 : 1;
 }
 
-function problemOf(finding: Finding, machine: string, t: EditorTexts): Problem {
+function problemOf(finding: StackFinding, machine: string, t: EditorTexts): Problem {
 	const { line } = finding;
 	if (finding.kind === 'unset') return { line, level: 'note', docker: '', text: t.unset(finding.variable, machine) };
 	if (finding.kind === 'misread') {

@@ -1,4 +1,4 @@
-import { isObstacle, type Finding, type Todo } from '../../core/lesson/guide/finding.ts';
+import { isObstacle, type GuideFinding, type Todo } from '../../core/lesson/guide/finding.ts';
 import { firstFinding, type Situation } from '../../core/lesson/guide/findings.ts';
 import type { GateCondition } from '../../core/lesson/parse/gates.ts';
 import {
@@ -230,7 +230,7 @@ export class Guide {
 		return pastView ? lessonState?.steps[this.position.step] : undefined;
 	});
 	/** The one message below the goals. History has its goals' notes, but no diagnosis. */
-	readonly message = $derived.by<Finding | undefined>(() => {
+	readonly message = $derived.by<GuideFinding | undefined>(() => {
 		if (this.session.facts.isCopy) return { kind: 'test' };
 		const { pastState } = this;
 		return pastState ? firstFinding({ ...this.situationIn(pastState), broken: -1 }) : this.help.finding;

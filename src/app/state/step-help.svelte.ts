@@ -1,5 +1,5 @@
-import type { Trial } from '../../core/lesson/guide/blame-trial.ts';
-import { isObstacle, type Finding, type Obstacle } from '../../core/lesson/guide/finding.ts';
+import type { BlameTrial } from '../../core/lesson/guide/blame-trial.ts';
+import { isObstacle, type GuideFinding, type Obstacle } from '../../core/lesson/guide/finding.ts';
 import { firstFinding, type Situation } from '../../core/lesson/guide/findings.ts';
 import type { StepFacts } from '../../core/lesson/guide/learner-actions.ts';
 import type { Forecast } from '../../core/lesson/guide/step-diagnosis.ts';
@@ -69,7 +69,7 @@ export class StepHelp {
 	private readonly ranking = $derived.by(() => {
 		const { context, isStuck, isInVain, period } = this;
 		const situation = this.situation();
-		const wanted: { runs?: true; trial?: Trial } = {};
+		const wanted: { runs?: true; trial?: BlameTrial } = {};
 		if (!context) return { period, wanted, finding: firstFinding({ ...situation, broken: -1 }) };
 		const { obstacles, forecasts, where } = context;
 		const forecast: Forecast = {
@@ -88,7 +88,7 @@ export class StepHelp {
 		return { period, wanted, finding: firstFinding({ ...situation, broken, isInVain, diagnosis }) };
 	});
 	/** What matters most at present. */
-	readonly finding = $derived<Finding | undefined>(this.ranking.finding);
+	readonly finding = $derived<GuideFinding | undefined>(this.ranking.finding);
 	readonly obstacle = $derived<Obstacle | undefined>(isObstacle(this.finding) ? this.finding : undefined);
 	/** True if the learner has broken something that the step is about. */
 	readonly isBlocked = $derived(this.obstacle?.kind === 'blocking' || this.obstacle?.kind === 'broken');

@@ -1,7 +1,7 @@
 // Matches the rows of the class table with the roster.
 import { normalizeName } from '../../core/grading/assignment.ts';
 import { isSamePerson, looseWords, nameSimilarity, numberKey } from '../../core/grading/names.ts';
-import type { Finding } from '../../core/grading/submission.ts';
+import type { GradingFinding } from '../../core/grading/submission.ts';
 import type { Listed } from './entries.ts';
 import type { Row } from './rows.ts';
 
@@ -36,9 +36,12 @@ export function withRoster(roster: readonly Listed[], rows: readonly Row[]): { r
 	];
 	const entries = new Map<Person, Listed>();
 	const owners = new Map<Listed, Person>();
-	const doubts = new Map<Person, Finding>();
+	const doubts = new Map<Person, GradingFinding>();
 	/** Gives each remaining person the first free entry among their candidates. */
-	const match = (candidates: (one: Person) => Listed[], doubt?: (one: Person, free: Listed[]) => Finding | false) => {
+	const match = (
+		candidates: (one: Person) => Listed[],
+		doubt?: (one: Person, free: Listed[]) => GradingFinding | false
+	) => {
 		for (const person of people.filter((one) => !entries.has(one))) {
 			const free = candidates(person).filter((entry) => !owners.has(entry));
 			if (free.length === 0) continue;
@@ -48,7 +51,7 @@ export function withRoster(roster: readonly Listed[], rows: readonly Row[]): { r
 			if (finding) doubts.set(person, finding);
 		}
 	};
-	const amongNamesakes = (_: Person, free: Listed[]): Finding | false =>
+	const amongNamesakes = (_: Person, free: Listed[]): GradingFinding | false =>
 		free.length > 1 && free.some(keyOf) && { kind: 'listedTwice' };
 
 	// A number can be mistyped, so it first needs the name's support, and a whole name counts for more than a number alone.
@@ -119,7 +122,7 @@ const mayBe = ({ names }: Person, { name }: Listed): boolean =>
 const hasOtherNumber = ({ row, numbers }: Person, entry: Listed): boolean =>
 	Boolean(row.number && keyOf(entry)) && !numbers.includes(keyOf(entry));
 
-function listed({ row, numbers }: Person, entry: Listed | undefined, doubt: Finding | undefined): Row {
+function listed({ row, numbers }: Person, entry: Listed | undefined, doubt: GradingFinding | undefined): Row {
 	const findings = doubt ? [doubt] : [];
 	if (!entry || doubt?.kind === 'listedTwice') return { ...row, rosterFindings: findings };
 	const isByNumber = numbers.includes(keyOf(entry));

@@ -1,4 +1,4 @@
-import type { FileName, Finding } from '../../core/grading/submission.ts';
+import type { FileName, GradingFinding } from '../../core/grading/submission.ts';
 import type { MarkTexts } from '../../languages/en/class/marks.ts';
 import { dateOf } from './date-of.ts';
 import { isCorrectionOutdated } from './rows.ts';
@@ -15,7 +15,7 @@ const titleOf = (lesson: string, lessons: readonly ClassLesson[]): string =>
 
 /** Formats a grading finding as text for the teacher. */
 export function findingText(
-	finding: Finding,
+	finding: GradingFinding,
 	lessons: readonly ClassLesson[],
 	{ findings: t, verdicts }: MarkTexts
 ): string {

@@ -1,7 +1,7 @@
 // Tells the teacher about a learner's other files: those that count for a lesson, and those that claim more in vain.
 import { normalizeName, type Assignment } from '../../core/grading/assignment.ts';
 import { isForAssignment } from '../../core/grading/marks.ts';
-import type { FileName, Finding } from '../../core/grading/submission.ts';
+import type { FileName, GradingFinding } from '../../core/grading/submission.ts';
 import type { Report } from '../uploads/report.ts';
 import { compareFiles, needsReplay, worthAtMost, worthOf, type Replayed } from './best-work.ts';
 import { sourceFor, type Row } from './rows.ts';
@@ -54,17 +54,17 @@ export function findingsOnFiles(
 	lessons: readonly ClassLesson[],
 	better: readonly (Report | undefined)[],
 	replayed: Replayed
-): Finding[] {
+): GradingFinding[] {
 	const mentioned = new Set<Report>();
 	const mention = (file: Report): FileName => {
 		mentioned.add(file);
 		return { source: file.source, savedAt: file.savedAt };
 	};
-	const findings = lessons.flatMap((lesson, i): Finding[] => {
+	const findings = lessons.flatMap((lesson, i): GradingFinding[] => {
 		const { id } = lesson;
 		const [source, other] = [sourceFor(row, id), better[i]];
 		if (!other || row.ownFiles.includes(other)) {
-			const own: Finding[] = [];
+			const own: GradingFinding[] = [];
 			if (source !== row.report && stepsIn(source, id).length > 0)
 				own.push({ kind: 'otherFile', lesson: id, file: mention(source) });
 			if (other) {
@@ -83,7 +83,10 @@ export function findingsOnFiles(
 	// Seeds follow from the name, so the teacher has to know if any of this work was done under another one.
 	const names = new Map([...mentioned].map(({ name }) => [normalizeName(name), name]));
 	names.delete(normalizeName(row.report.name));
-	return [...findings, ...[...names.values()].map((name): Finding => ({ kind: 'otherName', sender: row.name, name }))];
+	return [
+		...findings,
+		...[...names.values()].map((name): GradingFinding => ({ kind: 'otherName', sender: row.name, name }))
+	];
 }
 
 /** Returns a row's intact files that no lesson is taken from, such as a classmate's file in the same upload. */

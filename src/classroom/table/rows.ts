@@ -2,7 +2,7 @@
 import { assignmentKey, normalizeName, type Assignment } from '../../core/grading/assignment.ts';
 import { isForAssignment } from '../../core/grading/marks.ts';
 import { isSamePerson, nameSimilarity, numberKey } from '../../core/grading/names.ts';
-import type { Finding } from '../../core/grading/submission.ts';
+import type { GradingFinding } from '../../core/grading/submission.ts';
 import { accountsOf, type Account } from '../uploads/accounts.ts';
 import type { Correction, Decision, Decisions } from './decisions.ts';
 import { reportKey } from '../uploads/report-keys.ts';
@@ -19,7 +19,7 @@ export interface Row {
 	/** The learner's student number. */
 	number: string | undefined;
 	/** How the name and the number that the learner has entered differ from the roster's, which replace them. */
-	rosterFindings?: readonly Finding[];
+	rosterFindings?: readonly GradingFinding[];
 	/** The file that gives the row its date. In an assignment, it's the newest one whose work counts. */
 	report: Report;
 	others: Report[];

@@ -1,4 +1,4 @@
-import { isRefusal, KINDS, type Finding } from '../../core/drill/report.ts';
+import { isRefusal, KINDS, type DrillFinding } from '../../core/drill/report.ts';
 import { UsageError } from '../usage-error.ts';
 
 /**
@@ -6,7 +6,7 @@ import { UsageError } from '../usage-error.ts';
  * @returns a predicate that's true for findings that should fail the command
  * @throws UsageError
  */
-export function failsOn(values: readonly string[]): (found: Finding) => boolean {
+export function failsOn(values: readonly string[]): (found: DrillFinding) => boolean {
 	const named = new Set(
 		values.length > 0 ? values.flatMap((list) => list.split(',').map((word) => word.trim())) : ['error']
 	);

@@ -6,10 +6,10 @@ import { contentOf } from '../../core/drill/patches/edit-yaml.ts';
 import { patchFor, type Patch } from '../../core/drill/patches/patch.ts';
 import { CONDITION_HINTS, isSuggestion } from '../../core/drill/patches/suggestion.ts';
 import type { FinalState } from '../../core/drill/output/final-state.ts';
-import { acceptedOf, type Assumption, type Finding, type Report } from '../../core/drill/report.ts';
+import { acceptedOf, type Assumption, type DrillFinding, type Report } from '../../core/drill/report.ts';
 import { drill as words } from '../../languages/en/drill.ts';
 
-interface Entry extends Pick<Finding, 'kind' | 'level' | 'service' | 'line'> {
+interface Entry extends Pick<DrillFinding, 'kind' | 'level' | 'service' | 'line'> {
 	file: string;
 	message: string;
 	restsOn?: string[];
@@ -26,7 +26,7 @@ interface Entry extends Pick<Finding, 'kind' | 'level' | 'service' | 'line'> {
 
 const sentenceOf = (one: Assumption): string => words.assumptions[one.guess](one);
 
-export function entryOf(found: Finding, sources: readonly Source[], patches: readonly Patch[]): Entry {
+export function entryOf(found: DrillFinding, sources: readonly Source[], patches: readonly Patch[]): Entry {
 	const { kind, level, service, restsOn = [], conditions = [], accepted } = found;
 	const { source, line } = placeOfLine(sources, found.line);
 	const proof = patchFor(patches, found)?.proof;

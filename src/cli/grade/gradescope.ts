@@ -5,7 +5,7 @@ import { findingText } from '../../classroom/table/finding-text.ts';
 import type { RefusedFile, Report } from '../../classroom/uploads/report.ts';
 import type { ClassLesson, Marked } from '../../classroom/table/standing.ts';
 import { isRejected, LESSON_POINTS, totalOf, type Mark, type Verdict } from '../../core/grading/marks.ts';
-import type { Finding } from '../../core/grading/submission.ts';
+import type { GradingFinding } from '../../core/grading/submission.ts';
 import { markTexts as t } from '../../languages/en/class/marks.ts';
 import { InputError } from '../../site/input-error.ts';
 import { readInput } from '../read-input.ts';
@@ -123,7 +123,7 @@ function doubtsAboutSetup(
 	}
 	const { mark, report } = marked;
 	if (isRejected(mark.verdict)) return [];
-	const has = (kind: Finding['kind']): boolean => mark.findings.some((finding) => finding.kind === kind);
+	const has = (kind: GradingFinding['kind']): boolean => mark.findings.some((finding) => finding.kind === kind);
 	// Two assignments without a title only differ in their lessons.
 	const hasOtherLessons = report.assignment?.lessons.every((id) => !lessons.some((lesson) => lesson.id === id));
 	if (has('assignment') || hasOtherLessons)

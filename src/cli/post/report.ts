@@ -13,7 +13,7 @@ import { outcomesOf, reportBlocks, type Problem } from './outcomes.ts';
 import { outlineOf, type Outline, type ReportedBlock, type Suggestion } from './outline.ts';
 import { pasteLines, type PostFormat } from './paste-lines.ts';
 import { isPage, readPost } from './read-post.ts';
-import { failureKey, missingKey, Trials } from './trials.ts';
+import { failureKey, missingKey, CureTrials } from './trials.ts';
 
 export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	file: string;
@@ -77,7 +77,7 @@ export function reportOnSeries(pages: readonly Page[]): PostReport[] {
 	// A series can have pages without commands, such as an introduction.
 	const hasButtons = pages.some(({ plan }) => plan.blocks.length > 0);
 	const all = checkSeries(pages.map(({ plan }) => plan));
-	const trials = new Trials(pages, all);
+	const trials = new CureTrials(pages, all);
 	return all.map((checked, n) => {
 		const page = pages[n]!;
 		const { file, parts, plan, lacksTag, markdown, continues, series } = page;
@@ -119,7 +119,7 @@ function problemsOf(
 	n: number,
 	format: PostFormat,
 	outline: Outline,
-	{ causes, trials }: { causes: Causes; trials: Trials }
+	{ causes, trials }: { causes: Causes; trials: CureTrials }
 ): Problem[] {
 	const outcomes = outline.sections.flatMap((section, block) =>
 		outcomesOf(section.block).map((one) => ({ ...one, section, key: failureKey(n, block, one) }))
@@ -159,7 +159,7 @@ function warningsOf(
 	page: number,
 	format: PostFormat,
 	outline: Outline,
-	trials: Trials
+	trials: CureTrials
 ): Warning[] {
 	return outline.sections.flatMap((section, block) =>
 		missingErrorsIn(section.block).map((missing): Warning => {

@@ -38,7 +38,7 @@ export const missingKey = (page: number, block: number, { action }: MissingError
 const blockOf = (key: string): string => key.slice(0, key.indexOf(' '));
 
 /** Keeps each cure that has helped, so that later ones are tried with it, as the author will paste them. */
-export class Trials {
+export class CureTrials {
 	private state: State;
 	private readonly cured = new Map<string, Cause>();
 	private left = MAX_TRIALS;

@@ -75,7 +75,7 @@ function neededOf(values: readonly OwnValue[], isSameWith: (left: readonly strin
 	return needed;
 }
 
-interface Trial {
+interface CleaningAttempt {
 	recordings: Recording[];
 	/** Undefined for a recording that hasn't changed. */
 	replays: (Replay | undefined)[];
@@ -99,7 +99,7 @@ class Cleaner {
 	}
 
 	/** Cleans the sessions, and replays those that have changed. */
-	tryWithout(kept: ReadonlySet<string>, isWanted: boolean): Trial {
+	tryWithout(kept: ReadonlySet<string>, isWanted: boolean): CleaningAttempt {
 		let trial = this.replace(kept, new Map(), isWanted);
 		const reprinted = this.reprinted(trial.replays);
 		if (reprinted.size > 0) trial = this.replace(kept, reprinted, isWanted);
@@ -115,7 +115,7 @@ class Cleaner {
 		kept: ReadonlySet<string>,
 		reprinted: Map<Value, string | undefined>,
 		isWanted: boolean
-	): Omit<Trial, 'isSame'> {
+	): Omit<CleaningAttempt, 'isSame'> {
 		const { reading, inventory } = this;
 		const replacements = chooseReplacements(inventory, reading.writing, this.supplies, kept, reprinted);
 		const results = this.sessions.map((session, i) => {
@@ -141,7 +141,7 @@ class Cleaner {
 	 * Finds what the learner copied from an output that the cleaned session no longer has, such as their password's hash.
 	 * It's replaced by what the same program prints now.
 	 */
-	private reprinted(replays: Trial['replays']): Map<Value, string | undefined> {
+	private reprinted(replays: CleaningAttempt['replays']): Map<Value, string | undefined> {
 		const reprinted = new Map<Value, string | undefined>();
 		for (const value of this.inventory.values) {
 			const { text, printed } = value;

@@ -18,7 +18,7 @@ export interface Hit {
 	isPassword: boolean;
 }
 
-export interface Findings {
+export interface FoundValues {
 	hits: Hit[];
 	/** The parts of a brought file in which any word could be a password. */
 	unchecked: (readonly [pos: number, end: number])[];
@@ -34,10 +34,10 @@ const CONTEXT_LENGTH = 400;
  * Finds the passwords in a text, and in a brought file, everything that isn't known to be harmless.
  * @param secretNames the fields and variables whose use says that they're secret, although their names don't
  */
-export function findValues(entry: Text, known: Knowledge, secretNames: ReadonlySet<string> = new Set()): Findings {
+export function findValues(entry: Text, known: Knowledge, secretNames: ReadonlySet<string> = new Set()): FoundValues {
 	const { text, kind, name, isBrought = false } = entry;
 	const whole = Excerpt.of(text);
-	const found = (hits: Hit[]): Findings => ({
+	const found = (hits: Hit[]): FoundValues => ({
 		hits: hits.filter(({ excerpt }) => excerpt.text !== ''),
 		unchecked: [],
 		isParsed: true

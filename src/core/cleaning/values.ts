@@ -5,7 +5,7 @@ import { isDistinctive } from '../redaction/hidden.ts';
 import { Excerpt } from '../redaction/setup/excerpt.ts';
 import { baseName, Knowledge } from '../redaction/setup/scan.ts';
 import { NO_CELL, type Cell, type Entry } from './entry.ts';
-import { findValues, passwordFields, urlDecoded, type Findings, type Hit } from './find-values.ts';
+import { findValues, passwordFields, urlDecoded, type FoundValues, type Hit } from './find-values.ts';
 import type { Reading } from './read-sessions.ts';
 import { PIPED_VARIABLE } from './secret-words.ts';
 import { positionsOf, wholeWords, type Supplies } from './supplies.ts';
@@ -66,7 +66,7 @@ class Search {
 	private readonly entered: Entry[];
 	private readonly drafts: Entry[];
 	private readonly secretNames: Set<string>;
-	private readonly findings = new Map<string, Findings>();
+	private readonly findings = new Map<string, FoundValues>();
 
 	constructor(
 		private readonly reading: Reading,
@@ -123,7 +123,7 @@ class Search {
 		};
 	}
 
-	private find(entry: Entry): Findings {
+	private find(entry: Entry): FoundValues {
 		const key = [entry.kind, entry.kind === 'command' ? '' : entry.name, entry.isBrought, entry.text].join('\0');
 		if (!this.findings.has(key)) this.findings.set(key, findValues(entry, this.known, this.secretNames));
 		return this.findings.get(key)!;

@@ -1,9 +1,9 @@
 import type { Yaml } from '../docker/compose/yaml/read.ts';
-import type { Assumption, Finding } from './report.ts';
+import type { Assumption, DrillFinding } from './report.ts';
 import { namesRead } from './stack/names-read.ts';
 
 /** Attaches assumptions to a finding. If there are any, downgrades the finding to a warning. */
-export const withAssumptions = (found: Finding, guesses: readonly Assumption[]): Finding =>
+export const withAssumptions = (found: DrillFinding, guesses: readonly Assumption[]): DrillFinding =>
 	guesses.length === 0
 		? found
 		: { ...found, level: 'warning', restsOn: [...new Set([...(found.restsOn ?? []), ...guesses])] };

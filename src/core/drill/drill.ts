@@ -2,7 +2,7 @@ import type { Steps } from './checks/swarm-copy.ts';
 import { runTests, createRedactor, initialProgress, type StartThreads } from './run-tests.ts';
 import type { Redactor } from './redaction/redactor.ts';
 import { sourcesOf, withSources, type DrillInput, type Source } from './input.ts';
-import { findPatches, type Trial } from './patches/trials.ts';
+import { findPatches, type PatchTrial } from './patches/trials.ts';
 import type { Progress, Report } from './report.ts';
 
 /**
@@ -39,7 +39,7 @@ function* testAndPatch(
 	const stage = yield* runTests(request, progress, redactor, threads);
 	if (request.skipsPatches) return;
 
-	function* tryOut(sources: Source[]): Steps<Trial> {
+	function* tryOut(sources: Source[]): Steps<PatchTrial> {
 		const own = initialProgress(request);
 		const number = (progress.trial?.number ?? 0) + 1;
 		const steps = runTests(withSources(request, sources), own, redactor, threads);

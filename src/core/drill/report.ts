@@ -155,7 +155,7 @@ export const withDefaultParams = (given: Partial<MessageParams>): MessageParams 
 /** Something that the user has to confirm, provide or do before a suggested fix can be applied. */
 export type Condition = 'overlap' | 'rollback' | 'server' | 'check' | 'data' | 'room' | 'version' | 'byHand';
 
-export interface Finding extends MessageParams {
+export interface DrillFinding extends MessageParams {
 	cause: Cause;
 	kind: Kind;
 	level: Level;
@@ -171,7 +171,7 @@ export interface Finding extends MessageParams {
 	accepted?: string;
 }
 
-export function finding(cause: Cause, level: Level, line: number, facts: Partial<MessageParams>): Finding {
+export function finding(cause: Cause, level: Level, line: number, facts: Partial<MessageParams>): DrillFinding {
 	const [kind, place] = CAUSES[cause];
 	const [id = '', step = ''] = place.split('/');
 	return { ...withDefaultParams(facts), cause, kind, level, line, lesson: { id, step } };
@@ -238,7 +238,7 @@ export interface Visits {
 
 export interface Run extends Test {
 	outcome: Outcome | undefined;
-	findings: Finding[];
+	findings: DrillFinding[];
 	visits: Visits;
 	recording: Recording;
 	/** Virtual time in the recording at which the test started. */
@@ -252,12 +252,12 @@ export interface Report {
 	swarm: { managers: number; workers: number; cpus: number; memory: number; era: string };
 	runs: Run[];
 	/** Findings about the stack file itself, which don't belong to a test run. */
-	fileFindings: Finding[];
+	fileFindings: DrillFinding[];
 	assumptions: Assumption[];
 	/** The tested patches, at most one per service. */
 	patches: Patch[];
 	/** The stack files with all patches applied, and the findings that remain. Undefined if there are no patches. */
-	patched?: { sources: Source[]; findings: Finding[] };
+	patched?: { sources: Source[]; findings: DrillFinding[] };
 }
 
 /** The state of a running drill. */
@@ -280,7 +280,7 @@ const CONSEQUENCES: Partial<Record<Cause, readonly Cause[]>> = {
 	folderStays: ['oneReplica', 'oneNode']
 };
 
-const follows = (found: Finding, other: Finding): boolean =>
+const follows = (found: DrillFinding, other: DrillFinding): boolean =>
 	(found.cause === 'noLeader' && other.cause === 'noLeader' && found.service !== '' && other.service === '') ||
 	(found.service === other.service &&
 		(other.level === 'error' || found.level === 'warning') &&
@@ -290,7 +290,7 @@ const follows = (found: Finding, other: Finding): boolean =>
  * Returns true if two services have the same validation error. This happens with a shared YAML anchor, or an override
  * file without images.
  */
-const repeats = (found: Finding, other: Finding): boolean =>
+const repeats = (found: DrillFinding, other: DrillFinding): boolean =>
 	found.cause === 'invalid' &&
 	other.cause === 'invalid' &&
 	found.service !== other.service &&
@@ -300,8 +300,8 @@ const repeats = (found: Finding, other: Finding): boolean =>
  * Returns all findings, errors first and then by line. Of duplicates from several test runs, keeps the first with the
  * highest severity.
  */
-function allFindingsOf({ fileFindings, runs }: Report): Finding[] {
-	const ofRuns = new Map<string, Finding>();
+function allFindingsOf({ fileFindings, runs }: Report): DrillFinding[] {
+	const ofRuns = new Map<string, DrillFinding>();
 	for (const found of runs.flatMap(({ findings }) => findings)) {
 		const { kind, service, cause, name } = found;
 		const key = `${kind} ${service} ${cause === 'refusedSysctl' ? name : cause === 'noVolume' || cause === 'localImage'}`;
@@ -314,13 +314,14 @@ function allFindingsOf({ fileFindings, runs }: Report): Finding[] {
 		.sort((a, b) => a.level.localeCompare(b.level) || a.line - b.line);
 }
 
-export const findingsOf = (report: Report): Finding[] =>
+export const findingsOf = (report: Report): DrillFinding[] =>
 	allFindingsOf(report).filter(({ accepted }) => accepted === undefined);
 
-export const acceptedOf = (report: Report): Finding[] =>
+export const acceptedOf = (report: Report): DrillFinding[] =>
 	allFindingsOf(report).filter(({ accepted }) => accepted !== undefined);
 
 /** Returns true if Docker has refused the stack. No test has run then, so the drill fails even if that's only a warning. */
-export const isRefusal = ({ kind, cause }: Finding): boolean => kind === 'invalid-file' || cause === 'refused';
+export const isRefusal = ({ kind, cause }: DrillFinding): boolean => kind === 'invalid-file' || cause === 'refused';
 
-export const hasErrors = (findings: readonly Finding[]): boolean => findings.some(({ level }) => level === 'error');
+export const hasErrors = (findings: readonly DrillFinding[]): boolean =>
+	findings.some(({ level }) => level === 'error');

@@ -1,7 +1,7 @@
 // Detects copied work by comparing all submissions of a class.
 import { assignedSeed, normalizeName, type Assignment } from './assignment.ts';
 import { isSameName, nameSimilarity, splitName, type NameSimilarity } from './names.ts';
-import type { Finding, Submission } from './submission.ts';
+import type { GradingFinding, Submission } from './submission.ts';
 
 /**
  * Compares the submissions with each other. Returns one list of findings per submission: evidence of copying, and open
@@ -11,7 +11,7 @@ export function compareClass(
 	assignment: Assignment,
 	lessons: readonly string[],
 	all: readonly Submission[]
-): Finding[][] {
+): GradingFinding[][] {
 	const comparison = new Comparison(assignment, lessons, all);
 	const taken = new Map(all.map((one) => [one, comparison.evidenceOfCopying(one)]));
 	const isSuspect = (one: Submission): boolean =>
@@ -19,7 +19,7 @@ export function compareClass(
 	return all.map((one) => {
 		// Skip the other checks, because the submission is already known to be a copy.
 		if (taken.get(one)!.length > 0) return taken.get(one)!;
-		const shared = [...comparison.keystrokeMatches(one)].map(([other, lesson]): Finding => {
+		const shared = [...comparison.keystrokeMatches(one)].map(([other, lesson]): GradingFinding => {
 			const kind = isSuspect(other) && !isSuspect(one) ? 'lent' : mayBeMixedUp(one, other) ? 'overlap' : 'twin';
 			return { kind, lesson, name: other.learner };
 		});
@@ -56,8 +56,8 @@ class Comparison {
 	}
 
 	/** Returns the evidence that a classmate created this submission. */
-	evidenceOfCopying(one: Submission): Finding[] {
-		const findings = foreignSeeds(one).flatMap(({ lesson, seed }): Finding[] => {
+	evidenceOfCopying(one: Submission): GradingFinding[] {
+		const findings = foreignSeeds(one).flatMap(({ lesson, seed }): GradingFinding[] => {
 			const owners = this.bySeed(String(seed));
 			const isOthers = owners.length > 0 && owners.every((other) => isOther(one, other));
 			return isOthers ? [{ kind: 'owner', lesson, name: owners[0]!.learner }] : [];
@@ -66,9 +66,9 @@ class Comparison {
 		return author ? [{ kind: 'sender', sender: one.learner, name: author.learner }, ...findings] : findings;
 	}
 
-	questionsAbout(one: Submission): Finding[] {
+	questionsAbout(one: Submission): GradingFinding[] {
 		const { account, name } = one;
-		const questions: Finding[] = [];
+		const questions: GradingFinding[] = [];
 		if (hasOtherName(one)) questions.push({ kind: 'otherName', sender: account!.name, name });
 		const namesake = labelsOf(one)
 			.flatMap(this.byLabel)

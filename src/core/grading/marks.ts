@@ -1,6 +1,6 @@
 import { assignmentKey, normalizeName, type Assignment } from './assignment.ts';
 import { compareClass } from './copies.ts';
-import type { Finding, Submission } from './submission.ts';
+import type { GradingFinding, Submission } from './submission.ts';
 
 /** Points for a complete lesson or incident, divided equally among its steps. */
 export const LESSON_POINTS = 10;
@@ -24,7 +24,7 @@ export interface GradedLesson {
 	steps: readonly { id: string }[];
 }
 
-const VERDICT_OF: Readonly<Record<Finding['kind'], Verdict>> = {
+const VERDICT_OF: Readonly<Record<GradingFinding['kind'], Verdict>> = {
 	sender: 'copied',
 	owner: 'copied',
 	twin: 'copied',
@@ -81,7 +81,7 @@ export interface LessonMark {
 export interface Mark {
 	verdict: Verdict;
 	/** The findings, most serious first. */
-	findings: Finding[];
+	findings: GradingFinding[];
 	/** One mark per graded lesson, in the same order. */
 	lessons: LessonMark[];
 	/** The total points, or undefined if any lesson isn't graded yet. */
@@ -90,7 +90,7 @@ export interface Mark {
 }
 
 const rank = (verdict: Verdict): number => VERDICTS.indexOf(verdict);
-const verdictOf = (findings: readonly Finding[]): Verdict =>
+const verdictOf = (findings: readonly GradingFinding[]): Verdict =>
 	VERDICTS[Math.min(rank('verified'), ...findings.map(({ kind }) => rank(VERDICT_OF[kind])))]!;
 
 /** Returns true if confirmed steps earn points under this verdict. */
@@ -101,7 +101,7 @@ export const isVoided = ({ verdict, findings }: Mark): boolean =>
 	!earnsPoints(verdict) && !earnsPoints(verdictOf(findings));
 
 /** Returns true if the finding means that a replay didn't finish. */
-export const isUnfinishedReplay = ({ kind }: Pick<Finding, 'kind'>): boolean => VERDICT_OF[kind] === 'ungraded';
+export const isUnfinishedReplay = ({ kind }: Pick<GradingFinding, 'kind'>): boolean => VERDICT_OF[kind] === 'ungraded';
 
 /** Returns true if the verdict means that the whole file is untrustworthy. */
 export const isRejected = (verdict: Verdict): boolean => rank(verdict) < rank('unverified');
@@ -143,7 +143,7 @@ type Confirmed = Omit<LessonMark, 'points'>;
  * Calculates the mark for the confirmed steps under the given verdict. Also used when the teacher overrides a verdict.
  */
 export function withVerdict(
-	{ findings, lessons }: { findings: Finding[]; lessons: Confirmed[] },
+	{ findings, lessons }: { findings: GradingFinding[]; lessons: Confirmed[] },
 	verdict: Verdict
 ): Mark {
 	const marks = lessons.map((lesson): LessonMark => {
@@ -156,12 +156,16 @@ export function withVerdict(
 	return { verdict, findings, lessons: marks, points, outOf: lessons.length * LESSON_POINTS };
 }
 
-function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], submission: Submission): Finding[] {
+function findingsOf(
+	assignment: Assignment,
+	lessons: readonly GradedLesson[],
+	submission: Submission
+): GradingFinding[] {
 	const { state, savedAt, assignment: own } = submission;
 	if (submission.isAbsent) return [{ kind: 'absent' }];
 	if (state === 'missing') return [{ kind: 'missing' }];
 	if (state === 'damaged') return [{ kind: 'cut' }];
-	const findings: Finding[] = [];
+	const findings: GradingFinding[] = [];
 	const names = loadedFrom(submission);
 	if (names.length > 0) findings.push({ kind: 'loaded', names });
 	if (state === 'edited') findings.push({ kind: 'edited' });

@@ -43,7 +43,7 @@ export interface FileName {
 /** Why a learner's hand-in has no mark: it's still being loaded or replayed, or it can't be read from `path`. */
 export type Unavailable = { kind: 'pending' } | { kind: 'lost'; path: string };
 
-export type Finding =
+export type GradingFinding =
 	| Unavailable
 	| (Doubt & { lesson: string })
 	| { kind: 'cut' | 'missing' | 'edited' | 'plain' | 'absent' }
@@ -86,7 +86,7 @@ type Question =
 	/** A file under another name is worth more than the one that counts. Its points are undefined if it isn't graded. */
 	| ({ kind: 'fewerPoints'; lesson: string } & Record<'counted' | 'other', FileName & { points: number | undefined }>);
 
-export const isQuestion = ({ kind }: Finding): boolean =>
+export const isQuestion = ({ kind }: GradingFinding): boolean =>
 	[
 		'otherName',
 		'namesake',

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
 import { problemsOf } from '../../../src/app/editor/problems.ts';
-import type { Finding } from '../../../src/core/docker/compose/check.ts';
+import type { StackFinding } from '../../../src/core/docker/compose/check.ts';
 import { editor } from '../../../src/languages/en/editor.ts';
 
 it('lists the most harmful problem first, and equal ones by line', () => {
 	const at = (line: number) => ({ line, service: 'web' });
-	const ignored = (line: number, key: string): Finding => ({
+	const ignored = (line: number, key: string): StackFinding => ({
 		...at(line),
 		kind: 'ignored',
 		key,
 		isSilent: false,
 		isUsed: false
 	});
-	const findings: Finding[] = [
+	const findings: StackFinding[] = [
 		ignored(1, 'restart'),
 		ignored(2, 'depends_on'),
 		ignored(3, 'privileged'),

@@ -6,7 +6,7 @@ import {
 	CAUSES,
 	findingsOf,
 	type Cause,
-	type Finding,
+	type DrillFinding,
 	type AssumptionKind,
 	type Level
 } from '../../../src/core/drill/report.ts';
@@ -42,7 +42,7 @@ const OWN_SWARM = { isOwnSwarm: true };
 const ONE_MANAGER = { swarm: emptySwarm('29', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 2) }) };
 
 /** Runs the drill only until it reports a finding with this cause. */
-function findingIn(text: string, cause: Cause, more: Partial<DrillInput> = {}): Finding {
+function findingIn(text: string, cause: Cause, more: Partial<DrillInput> = {}): DrillFinding {
 	const steps = drill(orderOf(text, more));
 	for (;;) {
 		const { done, value } = steps.next();
@@ -343,7 +343,7 @@ test('data on the only manager is left behind when that node is drained', () => 
 	expect(findings.filter(({ kind }) => kind === 'data-left-behind')).toHaveLength(3);
 });
 
-function withNginx(location: string): Finding[] {
+function withNginx(location: string): DrillFinding[] {
 	const text = `${stack(`${WEB}, configs: [{source: c, target: /etc/nginx/conf.d/default.conf}]`, 'image: php:8.3-fpm')}configs: {c: {file: c.conf}}`;
 	const settings = `server {\n location / {\n  proxy_set_header Host $host;\n  ${location};\n }\n}`;
 	return findingsOf(drilled(text, { read: (path) => (path === 'c.conf' ? settings : undefined) }, 1));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { goalsInFront } from '../../../src/app/course/lesson/goals/goals-in-front.ts';
 import { CuriousLearner } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import { TerminalPlay } from '../../../src/cli/lessons/curious/terminal-play.ts';
-import { allowsNextCard, isObstacle, type Finding } from '../../../src/core/lesson/guide/finding.ts';
+import { allowsNextCard, isObstacle, type GuideFinding } from '../../../src/core/lesson/guide/finding.ts';
 import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
 import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
 import { quoteApart } from '../../../src/languages/narration/problem-text.ts';
@@ -28,7 +28,7 @@ function playAt(place: string): TerminalPlay {
 }
 
 /** Returns the message once the learner has waited for as long as the page suggests. */
-function messageAfter(play: TerminalPlay, ...lines: Line[]): Finding | undefined {
+function messageAfter(play: TerminalPlay, ...lines: Line[]): GuideFinding | undefined {
 	const learner = new CuriousLearner(play);
 	play.type(lines.map(actionOf));
 	learner.read(false);

@@ -1,4 +1,4 @@
-import type { Trial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
+import type { BlameTrial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import type { StepRun } from '../../../core/lesson/guide/solution-run.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Session } from '../session/session.svelte.ts';
@@ -27,12 +27,12 @@ class Forecasts {
 	}
 
 	/** Returns a trial's verdict, or undefined until `tryBlame` has finished for it. */
-	verdictOf(trial: Trial): Verdict | undefined {
+	verdictOf(trial: BlameTrial): Verdict | undefined {
 		const { verdicts } = this;
 		return verdicts?.initial === this.session.initial ? verdicts?.byKey[JSON.stringify(trial)] : undefined;
 	}
 
-	tryBlame(trial: Trial): void {
+	tryBlame(trial: BlameTrial): void {
 		const { initial } = this.session;
 		this.request<Verdict>(
 			() => this.session.call('tryBlame', trial),

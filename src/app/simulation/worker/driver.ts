@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
-import type { Finding } from '../../../core/docker/compose/check.ts';
+import type { StackFinding } from '../../../core/docker/compose/check.ts';
 import type { DrillResult } from '../../../core/drill/command.ts';
-import type { Trial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
+import type { BlameTrial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import type { Problem } from '../../../core/view/diagnosis/problem.ts';
 import type { StepRun } from '../../../core/lesson/guide/solution-run.ts';
 import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
@@ -156,7 +156,7 @@ export class Driver {
 	}
 
 	/** Tries on copies whether one of the learner's inputs keeps them from finishing a step. */
-	async tryBlame(trial: Trial): Promise<Verdict> {
+	async tryBlame(trial: BlameTrial): Promise<Verdict> {
 		const { tryBlameOnCopy } = await loadTests();
 		const verdict = await tryBlameOnCopy(trial, () => this.timeTravel.takeCopy(), this.pacer, this.host);
 		this.timeTravel.follow();
@@ -274,7 +274,7 @@ export class Driver {
 	 * Validates a stack file as `docker stack deploy` would. Returns undefined if the machine's Docker version doesn't
 	 * support stacks.
 	 */
-	async checkStack({ machine, path }: FileLocation, text: string, at?: number): Promise<Finding[] | undefined> {
+	async checkStack({ machine, path }: FileLocation, text: string, at?: number): Promise<StackFinding[] | undefined> {
 		const { checkStack } = await withRetry(() => import('../../../core/docker/compose/check.ts'));
 		const disk = (await this.timeTravel.worldAt(at)).disk(machine);
 		return disk.era.capabilities.compose.newest > 0 ? checkStack(text, path, disk) : undefined;

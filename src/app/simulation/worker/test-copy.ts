@@ -1,5 +1,5 @@
 // Runs tests, look-aheads and trials on copies of the learner's cluster. This module is loaded on demand.
-import { tryBlame, type Trial, type Verdict } from '../../../core/lesson/guide/blame-trial.ts';
+import { tryBlame, type BlameTrial, type Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import { tryCauses } from '../../../core/lesson/guide/cause-trial.ts';
 import { lookAhead } from '../../../core/lesson/guide/look-ahead.ts';
 import { TestLog } from '../../../core/lesson/report/test-log.ts';
@@ -122,7 +122,7 @@ export const lookAheadOnCopy = (copy: WorldInstance, pacer: Pacer, host: Host): 
 const isTooLong = (pacer: Pacer): boolean => pacer.requireWorld().sim.steps > MAX_TRIAL_STEPS;
 
 export async function tryBlameOnCopy(
-	trial: Trial,
+	trial: BlameTrial,
 	takeCopy: () => WorldInstance,
 	pacer: Pacer,
 	host: Host

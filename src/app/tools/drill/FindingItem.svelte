@@ -9,7 +9,7 @@
 	import type { Remark } from '../../../core/drill/output/say-once.ts';
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { isSuggestion } from '../../../core/drill/patches/suggestion.ts';
-	import type { Finding } from '../../../core/drill/report.ts';
+	import type { DrillFinding } from '../../../core/drill/report.ts';
 	import { isEmbedded } from '../../routing/address.ts';
 	import { writeRoute } from '../../routing/route.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
@@ -23,7 +23,7 @@
 	import WatchButton from './WatchButton.svelte';
 
 	interface Props {
-		found: Finding;
+		found: DrillFinding;
 		shown: ShownReport;
 		remarks: readonly Remark[];
 		isMostUrgent: boolean;

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
-	import { acceptedOf, findingsOf, type Finding } from '../../../core/drill/report.ts';
+	import { acceptedOf, findingsOf, type DrillFinding } from '../../../core/drill/report.ts';
 	import { grouped, warningKey } from '../../../core/drill/output/same-warnings.ts';
 	import { remarksOf } from '../../../core/drill/output/say-once.ts';
 	import { byUrgency } from '../../../core/drill/output/urgency.ts';
@@ -30,19 +30,19 @@
 	});
 
 	/** Returns a stable list key for a finding, so that the focus stays in place when new findings are inserted. */
-	const keyOf = ({ cause, service, line, name, detail }: Finding): string =>
+	const keyOf = ({ cause, service, line, name, detail }: DrillFinding): string =>
 		[cause, service, line, name, detail].join();
 	/**
 	 * Groups identical warnings about different services. Findings that have a patch stay separate, so that the patch is
 	 * always visible.
 	 */
-	const groupsOf = (all: readonly Finding[], folds: boolean) =>
+	const groupsOf = (all: readonly DrillFinding[], folds: boolean) =>
 		grouped([...new Map(all.map((found) => [keyOf(found), found])).values()], (found) =>
 			folds && !patchFor(patches, found) ? warningKey(found) : found
 		);
 </script>
 
-{#snippet list(all: readonly Finding[], folds = false)}
+{#snippet list(all: readonly DrillFinding[], folds = false)}
 	{const groups = $derived(groupsOf(all, folds))}
 	{const remarks = $derived(
 		remarksOf(

@@ -1,11 +1,11 @@
 <!-- @component The deployed stack as an App diagram, with each service's findings in its box. -->
 <script lang="ts">
-	import type { Finding } from '../../../core/drill/report.ts';
+	import type { DrillFinding } from '../../../core/drill/report.ts';
 	import Figure from './Figure.svelte';
 	import { appOf } from './pictures.ts';
 	import type { ShownReport } from './shown-report.ts';
 
-	let { shown, findings }: { shown: ShownReport; findings: readonly Finding[] } = $props();
+	let { shown, findings }: { shown: ShownReport; findings: readonly DrillFinding[] } = $props();
 	let { report, source, texts } = $derived(shown);
 	let deployed = $derived(appOf(report.runs[0]!, source.text));
 	let view = $derived.by(async () => {

@@ -1,7 +1,7 @@
-import { acceptedOf, findingsOf, type Finding, type Report } from '../../../core/drill/report.ts';
+import { acceptedOf, findingsOf, type DrillFinding, type Report } from '../../../core/drill/report.ts';
 import type { ReportTexts } from './texts.ts';
 
-export function countsOf(findings: readonly Finding[]): [errors: number, warnings: number] {
+export function countsOf(findings: readonly DrillFinding[]): [errors: number, warnings: number] {
 	const errors = findings.filter(({ level }) => level === 'error').length;
 	return [errors, findings.length - errors];
 }

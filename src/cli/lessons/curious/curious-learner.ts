@@ -1,9 +1,9 @@
 // The curious learner of `lesson test --curious` leaves the path in every step, and then only does what the page says.
 import { pageLanguageOf } from '../../../core/locale/languages.ts';
 import { observationHtml } from '../../../common/goal-note.ts';
-import { tryBlame, type Trial, type Verdict } from '../../../core/lesson/guide/blame-trial.ts';
+import { tryBlame, type BlameTrial, type Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import { doubtsAt, lookAheadKey } from '../../../core/lesson/guide/doubts.ts';
-import { isObstacle, type Finding, type Obstacle } from '../../../core/lesson/guide/finding.ts';
+import { isObstacle, type GuideFinding, type Obstacle } from '../../../core/lesson/guide/finding.ts';
 import { findingsIn, firstFinding, type Situation } from '../../../core/lesson/guide/findings.ts';
 import { learnerActionsIn, matchesAction } from '../../../core/lesson/guide/learner-actions.ts';
 import { leftOver, openCheck } from '../../../core/lesson/guide/left-over.ts';
@@ -283,7 +283,7 @@ export class CuriousLearner {
 	}
 
 	/** Returns the message that the page shows once its copies have finished. */
-	finding(): Finding | undefined {
+	finding(): GuideFinding | undefined {
 		return firstFinding(this.situation);
 	}
 
@@ -300,7 +300,7 @@ export class CuriousLearner {
 		return this.hasFailedTest ? [...findingsIn(this.situation)].find(isObstacle) : undefined;
 	}
 
-	private verdictOf(trial: Trial): Verdict {
+	private verdictOf(trial: BlameTrial): Verdict {
 		const key = JSON.stringify(trial);
 		const copyWorld = (recording: Recording): LessonPlay => new LessonPlay(this.lesson, recording);
 		if (!this.verdicts.has(key)) this.verdicts.set(key, playNow(tryBlame(trial, this.play.copy(), copyWorld)));

@@ -28,7 +28,7 @@ import { YamlLines } from './yaml/lines.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
 /** An error or warning about one line of a stack file. */
-export type Finding = {
+export type StackFinding = {
 	/** The line number, starting at 1. */
 	line: number;
 	/** The affected service, or an empty string if the finding isn't about a service. */
@@ -59,7 +59,7 @@ const MAX_SCHEMA_ERRORS = 10;
  * warnings, sorted by line.
  * @param path the file's location, used to resolve relative paths
  */
-export function checkStack(text: string, path: string, context: DeployContext): Finding[] {
+export function checkStack(text: string, path: string, context: DeployContext): StackFinding[] {
 	try {
 		return new StackCheck(text, path, context).findings().sort((a, b) => a.line - b.line);
 	} catch (error) {
@@ -83,16 +83,16 @@ class StackCheck {
 		this.lines = new YamlLines(text);
 	}
 
-	findings(): Finding[] {
+	findings(): StackFinding[] {
 		const errors = this.errors([]);
 		const base = errors.length > 0 ? this.base() : undefined;
-		const ignored = ignoredKeys(this.content).map(({ place, ...how }): Finding => ({
+		const ignored = ignoredKeys(this.content).map(({ place, ...how }): StackFinding => ({
 			kind: 'ignored',
 			key: place.at(-1)!,
 			...how,
 			...this.where(place)
 		}));
-		const misread = misreadValues(this.content).map(({ place, ...what }): Finding => ({
+		const misread = misreadValues(this.content).map(({ place, ...what }): StackFinding => ({
 			kind: 'misread',
 			...what,
 			...this.where(place)
@@ -109,7 +109,7 @@ class StackCheck {
 		return parseCompose(text, this.context.era.capabilities.compose);
 	}
 
-	private where(place: KeyPath, word?: string): Pick<Finding, 'line' | 'service'> {
+	private where(place: KeyPath, word?: string): Pick<StackFinding, 'line' | 'service'> {
 		return { line: this.lines.lineOf(place, word), service: place[0] === 'services' ? (place[1] ?? '') : '' };
 	}
 
@@ -130,8 +130,8 @@ class StackCheck {
 	 * Collects the file's errors. The loader stops at the first one, so we remove each invalid value and load the file
 	 * again.
 	 */
-	private errors(before: readonly YamlMap[]): Finding[] {
-		const found: Finding[] = [];
+	private errors(before: readonly YamlMap[]): StackFinding[] {
+		const found: StackFinding[] = [];
 		const content = this.parse(this.text);
 		while (found.length < MAX_SCHEMA_ERRORS) {
 			const loaded = tryLoading([...before, content], this.path, this.context);
@@ -151,24 +151,24 @@ class StackCheck {
 		return found;
 	}
 
-	private takeForbidden(content: YamlMap, options: readonly string[]): Finding[] {
+	private takeForbidden(content: YamlMap, options: readonly string[]): StackFinding[] {
 		return Object.keys(content['services'] ?? {}).flatMap((name) =>
 			options
 				.filter((option) => removeKey(content, ['services', name, option]))
-				.map((option): Finding => {
+				.map((option): StackFinding => {
 					const message = `Compose file contains unsupported options: ${forbiddenText([option])}`;
 					return { kind: 'error', message, ...this.where(['services', name, option]) };
 				})
 		);
 	}
 
-	private error(error: CliError): Finding {
+	private error(error: CliError): StackFinding {
 		const { message } = error;
 		return { kind: 'error', message, ...this.where(errorPathOf(error), undefinedName(error)) };
 	}
 
-	private unsetVariables(): Finding[] {
-		const found = new Map<string, Finding>();
+	private unsetVariables(): StackFinding[] {
+		const found = new Map<string, StackFinding>();
 		mapStrings(this.content, (text, _, place) => {
 			for (const [, bare, braced] of text.matchAll(/\$(?:\$|([a-z_]\w*)\b(?!:?[-?])|\{([a-z_]\w*)\})/gi)) {
 				const variable = bare ?? braced;

@@ -1,4 +1,4 @@
-import type { Assumption, Cause, Finding, AssumptionKind } from '../report.ts';
+import type { Assumption, Cause, DrillFinding, AssumptionKind } from '../report.ts';
 import { madeUpIn, withAssumptions } from '../assumptions.ts';
 import type { Service } from '../stack/services.ts';
 import type { Setup } from '../setup/setup.ts';
@@ -16,13 +16,13 @@ export const standInOf = ({ assumptions }: Setup, name: string): Assumption[] =>
 	assumptions.filter(({ guess, service }) => service === name && STAND_INS.includes(guess));
 
 /** Returns the findings, each annotated with the assumptions that it depends on. */
-export const attachAssumptions = (setup: Setup, findings: readonly Finding[]): Finding[] =>
+export const attachAssumptions = (setup: Setup, findings: readonly DrillFinding[]): DrillFinding[] =>
 	findings.map((found) => {
 		const service = setup.services.find(({ name }) => name === found.service);
 		return service ? withAssumptions(found, assumptionsBehind(found, service, setup)) : found;
 	});
 
-function assumptionsBehind(found: Finding, service: Service, setup: Setup): Assumption[] {
+function assumptionsBehind(found: DrillFinding, service: Service, setup: Setup): Assumption[] {
 	const { name, hints, config, image, isGlobal, mayReplicate } = service;
 	const variables = (...keys: string[]): Assumption[] => variablesIn(setup.file, name, ...keys);
 	const standIn = standInOf(setup, name);

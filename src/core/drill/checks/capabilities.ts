@@ -2,7 +2,7 @@ import { capabilitiesToAdd } from '../../images/catalog/capabilities.ts';
 import type { TaskSummary } from '../../trace-events.ts';
 import type { SwarmCopy, Steps } from './swarm-copy.ts';
 import { withAssumptions } from '../assumptions.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import type { Service } from '../stack/services.ts';
 import type { Setup } from '../setup/setup.ts';
 
@@ -15,7 +15,7 @@ export function* checkCapabilities(
 	setup: Setup,
 	{ name, config, data }: Service,
 	task: TaskSummary | undefined
-): Steps<Finding | undefined> {
+): Steps<DrillFinding | undefined> {
 	const { image = '', user = '', cap_add: capAdd = [], cap_drop: capDrop = [] } = config;
 	const lacking = capabilitiesToAdd({ image, user, capAdd, capDrop });
 	if (lacking.length === 0 || !task) return undefined;

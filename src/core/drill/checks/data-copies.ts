@@ -3,7 +3,7 @@ import type { TaskSummary } from '../../trace-events.ts';
 import { isWanted } from '../../view/task-states.ts';
 import type { SwarmCopy } from './swarm-copy.ts';
 import { lineOfMount, nameOfMount } from './data-markers.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import type { DataMount, Service } from '../stack/services.ts';
 import type { StackFile } from '../stack/stack-file.ts';
 
@@ -22,9 +22,9 @@ const databaseFiles = ({ image, data, shared }: Service): DataMount[] =>
  * Reports services whose replicas have separate copies of their data, and database files that more than one server
  * opens.
  */
-export function checkDataCopies(copy: SwarmCopy, file: StackFile, services: readonly Service[]): Finding[] {
+export function checkDataCopies(copy: SwarmCopy, file: StackFile, services: readonly Service[]): DrillFinding[] {
 	const opened = new Map<string, string>();
-	return services.flatMap((service): Finding[] => {
+	return services.flatMap((service): DrillFinding[] => {
 		const { name, data, image, mayReplicate } = service;
 		if (service.isJob) return [];
 		// Take the latest task of each slot, even if it failed: a task keeps failing while another server has locked its
@@ -56,10 +56,10 @@ export function checkDataCopies(copy: SwarmCopy, file: StackFile, services: read
  * Watches for a new database task that starts while the old task still has the same files open.
  * @returns a function that stops watching and returns the findings
  */
-export function watchOverlap(copy: SwarmCopy, file: StackFile, service: Service): () => Finding[] {
+export function watchOverlap(copy: SwarmCopy, file: StackFile, service: Service): () => DrillFinding[] {
 	const { name } = service;
 	const mounts = databaseFiles(service);
-	let found: Finding[] = [];
+	let found: DrillFinding[] = [];
 	const stop = copy.world.sim.trace.listen(({ type }) => {
 		if (type !== 'container' && type !== 'task.state') return;
 		for (const mount of mounts) {

@@ -2,7 +2,7 @@ import { absolutePath } from '../../sim/fs/paths.ts';
 import type { TaskSummary } from '../../trace-events.ts';
 import { shellQuote } from '../../formats/shell-quote.ts';
 import type { SwarmCopy, Steps } from './swarm-copy.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import { sourcesIn, type DataMount, type Service } from '../stack/services.ts';
 import type { StackFile } from '../stack/stack-file.ts';
 
@@ -41,9 +41,9 @@ export class DataMarkers {
 		}
 	}
 
-	lost(file: StackFile): Finding[] {
+	lost(file: StackFile): DrillFinding[] {
 		const { copy, service, nodes } = this;
-		const lost = new Map<DataMount, Finding>();
+		const lost = new Map<DataMount, DrillFinding>();
 		for (const { task, mount, path } of this.places()) {
 			const node = copy.nodeOf(task);
 			if (!nodes.has(task.name) || copy.world.readFile(node, path) === this.text) continue;

@@ -8,7 +8,7 @@ import { SwarmCopy, type Steps } from './swarm-copy.ts';
 import { seedDatabase } from './data-markers.ts';
 import { attachAssumptions, variablesIn } from './attach-assumptions.ts';
 import { checkDataNodes, moveToDataNodes } from '../setup/data-nodes.ts';
-import { assumption, finding, outcome, type Assumption, type Cause, type Finding, type Run } from '../report.ts';
+import { assumption, finding, outcome, type Assumption, type Cause, type DrillFinding, type Run } from '../report.ts';
 import { refusalOf } from './refusal.ts';
 import { RouteDiagnosis } from './route-diagnosis.ts';
 import { settingsOf } from '../stack/roles.ts';
@@ -30,7 +30,7 @@ export class Deployment {
 	up: Service[] = [];
 	readonly sites: Site[] = [];
 	readonly assumptions: Assumption[] = [];
-	readonly findings: Finding[] = [];
+	readonly findings: DrillFinding[] = [];
 	/** Setup changes for the next attempt, for failures that the drill's own assumptions may have caused. */
 	readonly amendments: Amendments = { standIns: new Set(), unrouted: new Set() };
 	private traffic: TrafficMonitor | undefined;
@@ -84,12 +84,12 @@ export class Deployment {
 		};
 	}
 
-	private *whyNotUp(copy: SwarmCopy, service: Service): Steps<Finding> {
+	private *whyNotUp(copy: SwarmCopy, service: Service): Steps<DrillFinding> {
 		const { name, image } = service;
 		const tasks = copy.tasks(name);
 		const count = copy.running(name).length;
 		const total = Math.max(count + 1, copy.service(name)?.replicas ?? 0);
-		const found = (cause: Cause, keys: string, detail = ''): Finding =>
+		const found = (cause: Cause, keys: string, detail = ''): DrillFinding =>
 			finding(cause, cause === 'stillStarting' ? 'warning' : 'error', this.file.lineOf(name, keys), {
 				service: name,
 				name: service.config.image ?? '',

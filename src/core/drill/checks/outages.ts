@@ -3,7 +3,7 @@ import type { SwarmCopy, Steps } from './swarm-copy.ts';
 import { DataMarkers } from './data-markers.ts';
 import { whyWaiting } from './deploy.ts';
 import { attachAssumptions } from './attach-assumptions.ts';
-import { finding, hasErrors, outcome, type Cause, type Finding, type Level, type Run } from '../report.ts';
+import { finding, hasErrors, outcome, type Cause, type DrillFinding, type Level, type Run } from '../report.ts';
 import type { Service } from '../stack/services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
 import { hasOwnSite, sitesNeeding } from '../stack/sites.ts';
@@ -64,7 +64,7 @@ class NodeOutage {
 	}
 
 	/** Waits until Swarm has recovered as far as it can. Returns each affected service's downtime and findings. */
-	*follow(traffic: TrafficMonitor): Steps<{ seconds: number; findings: Finding[] }[]> {
+	*follow(traffic: TrafficMonitor): Steps<{ seconds: number; findings: DrillFinding[] }[]> {
 		const { stage, node, victims, gaps } = this;
 		const { copy, file } = stage;
 		const { nodeId } = copy.view.machine(node);
@@ -107,7 +107,7 @@ class NodeOutage {
 	 * Checks for data loss if the outage left the swarm without a leader. No tasks can move in that state, so this
 	 * restarts the node and drains it instead.
 	 */
-	*drain(): Steps<Finding[]> {
+	*drain(): Steps<DrillFinding[]> {
 		const { stage, node, victims } = this;
 		const { copy, file, setup } = stage;
 		const hasData = victims.some(({ data }) => data.some(({ type }) => type !== 'anonymous'));

@@ -1,6 +1,6 @@
 import type { KeyPath } from '../../docker/compose/key-path.ts';
 import { madeUpIn, withAssumptions } from '../assumptions.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import { entriesOf, type StackFile } from '../stack/stack-file.ts';
 
 /** Matches `docker stack deploy`'s error, which names what the swarm has refused. */
@@ -10,7 +10,7 @@ const REFUSED = /^failed to (?:create|update) (service|network|secret|config) (\
  * Returns the finding for a stack that the swarm has refused. It only rests on the made-up variables in the part that
  * was refused, because no value of the others would help.
  */
-export function refusalOf(stderr: string, file: StackFile, stack: string): Finding {
+export function refusalOf(stderr: string, file: StackFile, stack: string): DrillFinding {
 	const detail = stderr.trim().split('\n').at(-1)!.trim();
 	const place = placeOf(stderr, file, stack);
 	const [section, name = '', key] = place;

@@ -8,7 +8,7 @@ import type { Steps } from './swarm-copy.ts';
 import { DataMarkers } from './data-markers.ts';
 import { whyWaiting } from './deploy.ts';
 import { attachAssumptions, standInOf } from './attach-assumptions.ts';
-import { finding, outcome, type Cause, type Finding, type Level, type Run } from '../report.ts';
+import { finding, outcome, type Cause, type DrillFinding, type Level, type Run } from '../report.ts';
 import { withAssumptions } from '../assumptions.ts';
 import { checkOf, type Service } from '../stack/services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
@@ -42,7 +42,7 @@ export function* update(stage: DeployedStack, service: Service): Steps<Result> {
 	const overlaps = watchOverlap(copy, file, service);
 	const state = yield* rollOut(stage, service, '--env-add DRILL_RELEASE=2');
 	const seconds = Math.round((Math.max(from, ...copy.running(name).map(({ stateAt }) => stateAt)) - from) / 1000);
-	const findings: Finding[] = [];
+	const findings: DrillFinding[] = [];
 	const overlap = overlaps();
 	let isFine = false;
 	if (state === 'completed') {
@@ -86,7 +86,7 @@ export function* brokenRelease(stage: DeployedStack, service: Service): Steps<Re
 	const traffic = yield* startTraffic(stage, service, 1500);
 	const state = yield* rollOut(stage, service, `--entrypoint ${shellQuote(`sh -c "${script}"`)}`);
 	const seconds = Math.round((copy.now - from) / 1000);
-	const findings: Finding[] = [];
+	const findings: DrillFinding[] = [];
 	const isBack = state === 'rollback_completed';
 	const isFine = isBack && (yield* recover(stage, traffic));
 	if (!isBack) {
@@ -179,7 +179,7 @@ function* recover({ copy, services }: DeployedStack, traffic: TrafficMonitor): S
 	return (yield* traffic.recover(RECOVER_MS)) && [...statuses.values()].every((standing) => standing === 'up');
 }
 
-function whyStuck({ copy, file }: DeployedStack, service: Service, from: number, level: Level): Finding {
+function whyStuck({ copy, file }: DeployedStack, service: Service, from: number, level: Level): DrillFinding {
 	const { name } = service;
 	const tasks = copy.tasks(name).filter(({ createdAt }) => createdAt >= from);
 	const order = 'deploy.update_config.order';
@@ -204,7 +204,7 @@ function whyDropped(
 	service: Service,
 	traffic: TrafficMonitor,
 	gap: number
-): Finding {
+): DrillFinding {
 	const { name, config } = service;
 	const failures = traffic.visits.flatMap(({ failure }) => failure ?? []);
 	const tasks = copy.running(name);

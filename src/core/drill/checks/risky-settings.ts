@@ -1,5 +1,5 @@
 // Warnings about settings whose harm none of the drill's tests can show.
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import { looksLikeServer } from '../stack/roles.ts';
 import type { Service } from '../stack/services.ts';
 import type { StackFile } from '../stack/stack-file.ts';
@@ -10,7 +10,11 @@ const DATABASE_PORTS = [1433, 1521, 2379, 3306, 5432, 5984, 6379, 6432, 7687, 90
 const AMBIGUOUS_PORTS = [2181, 6333, 7474, 8086, 8091, 8123, 8529, 8983, 9200, 9300, 28_015];
 
 /** @param up the services that have started, and are still running */
-export function checkRiskySettings(file: StackFile, services: readonly Service[], up: readonly Service[]): Finding[] {
+export function checkRiskySettings(
+	file: StackFile,
+	services: readonly Service[],
+	up: readonly Service[]
+): DrillFinding[] {
 	return services
 		.filter(({ config, isJob }) => !isJob && config.deploy?.replicas !== 0)
 		.flatMap((service) => [
@@ -19,7 +23,7 @@ export function checkRiskySettings(file: StackFile, services: readonly Service[]
 		]);
 }
 
-function checkPorts(file: StackFile, { name, config, image }: Service): Finding[] {
+function checkPorts(file: StackFile, { name, config, image }: Service): DrillFinding[] {
 	const { database, knows, isWeb } = image;
 	// A proxy in front of a database may limit who gets through.
 	if (!database && knows === 'program' && isWeb) return [];
@@ -42,7 +46,7 @@ function isServer({ name, config, image, hints }: Service, isUp: boolean): boole
 	);
 }
 
-function checkRestarts(file: StackFile, { name, config, written }: Service): Finding[] {
+function checkRestarts(file: StackFile, { name, config, written }: Service): DrillFinding[] {
 	const policy = config.deploy?.restart_policy;
 	// Without a restart policy, Docker turns `restart: on-failure` into one.
 	const condition = policy ? policy.condition : /^on-failure/.exec(String(written['restart']))?.[0];

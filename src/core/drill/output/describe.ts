@@ -1,12 +1,12 @@
 import type { DrillReportTexts } from '../english/texts.ts';
-import { hasErrors, type Finding, type Run } from '../report.ts';
+import { hasErrors, type DrillFinding, type Run } from '../report.ts';
 
 /**
  * Returns a finding's headline, description and advice. The advice includes the conditions under which it's safe to
  * follow.
  */
 export function sentencesOf(
-	found: Finding,
+	found: DrillFinding,
 	texts: DrillReportTexts
 ): [headline: string, happened: string, advice: string] {
 	const [headline, happened, advice] = texts.findings[found.cause](found);
@@ -15,7 +15,7 @@ export function sentencesOf(
 }
 
 /** Formats a finding as a single message. Names and YAML keys are in backticks. */
-export function messageOf(found: Finding, texts: DrillReportTexts): string {
+export function messageOf(found: DrillFinding, texts: DrillReportTexts): string {
 	return texts.sentences(sentencesOf(found, texts));
 }
 

@@ -1,15 +1,15 @@
-import type { Finding } from '../report.ts';
+import type { DrillFinding } from '../report.ts';
 
-export type Group = [first: Finding, ...others: Finding[]];
+export type Group = [first: DrillFinding, ...others: DrillFinding[]];
 
-export const grouped = (findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] =>
+export const grouped = (findings: readonly DrillFinding[], keyOf: (found: DrillFinding) => unknown): Group[] =>
 	[...Map.groupBy(findings, keyOf).values()] as Group[];
 
 /**
  * Returns a key for grouping warnings that differ only in service, node and numbers. The report explains each group
  * once.
  */
-export function warningKey(found: Finding): unknown {
+export function warningKey(found: DrillFinding): unknown {
 	const { level, kind, cause, name, service } = found;
 	if (level === 'error' || service === '') return found;
 	if (kind === 'bad-release-stays') return kind;

@@ -1,12 +1,12 @@
 import type { DrillReportTexts } from '../english/texts.ts';
-import type { Assumption, Finding } from '../report.ts';
+import type { Assumption, DrillFinding } from '../report.ts';
 
 /** A text that several findings may share. */
 export interface Remark {
 	type: 'advice' | 'condition' | 'assumption';
 	text: string;
 	/** The first finding that has this text. */
-	first: Finding;
+	first: DrillFinding;
 }
 
 /**
@@ -16,10 +16,10 @@ export interface Remark {
  * @param withoutAdvice the findings that only need their assumptions
  */
 export function remarksOf(
-	findings: readonly Finding[],
+	findings: readonly DrillFinding[],
 	texts: DrillReportTexts,
-	withoutAdvice: readonly Finding[] = []
-): Map<Finding, Remark[]> {
+	withoutAdvice: readonly DrillFinding[] = []
+): Map<DrillFinding, Remark[]> {
 	const sentenceOf = (one: Assumption): string => texts.assumptions[one.guess](one);
 	const distinct = new Map(findings.flatMap(({ restsOn = [] }) => restsOn).map((one) => [sentenceOf(one), one]));
 	const similar = Map.groupBy([...distinct.values()], similarityKey);

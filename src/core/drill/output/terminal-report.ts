@@ -5,7 +5,15 @@ import { placeOfLine } from './lines.ts';
 import type { Source } from '../input.ts';
 import { patchFor, type Patch } from '../patches/patch.ts';
 import { isSuggestion } from '../patches/suggestion.ts';
-import { acceptedOf, findingsOf, hasErrors, type Finding, type Progress, type Report, type Run } from '../report.ts';
+import {
+	acceptedOf,
+	findingsOf,
+	hasErrors,
+	type DrillFinding,
+	type Progress,
+	type Report,
+	type Run
+} from '../report.ts';
 import { grouped, warningKey, type Group } from './same-warnings.ts';
 import { remarksOf, type Remark } from './say-once.ts';
 import { byUrgency, canWait } from './urgency.ts';
@@ -33,15 +41,15 @@ const plural = (count: number, one: string, many = `${one}s`): string => `${coun
 /** Replaces control characters, which text from stack files and logs may contain. */
 const plain = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');
 
-function countsOf(findings: readonly Finding[]): string {
+function countsOf(findings: readonly DrillFinding[]): string {
 	const errors = findings.filter(({ level }) => level === 'error').length;
 	return `${plural(errors, 'error')} and ${plural(findings.length - errors, 'warning')}`;
 }
 
 /** Returns a key that's equal for findings with the same cause and advice. */
-const adviceKey = (found: Finding): string => JSON.stringify([found.cause, sentencesOf(found, texts)[2]]);
+const adviceKey = (found: DrillFinding): string => JSON.stringify([found.cause, sentencesOf(found, texts)[2]]);
 
-const isSaidOnce = (found: Finding): boolean => warningKey(found) !== found;
+const isSaidOnce = (found: DrillFinding): boolean => warningKey(found) !== found;
 
 /** Returns a one-line progress message. */
 export function progressText({ report, test, total, trial }: Progress): string {
@@ -57,7 +65,7 @@ export function progressText({ report, test, total, trial }: Progress): string {
 export function reportText(report: Report, sources: readonly Source[], options: ReportOptions = {}): string {
 	const printer = new Printer(report, sources, report.patches, options);
 	const now = finalStateOf(report, sources, options.isFixed);
-	const isMinor = ({ cause }: Finding): boolean => cause === 'ignored';
+	const isMinor = ({ cause }: DrillFinding): boolean => cause === 'ignored';
 	const explained = grouped(byUrgency(now.findings.filter((found) => !isMinor(found))), (found) =>
 		found.level === 'error' || options.isVerbose ? found : isSaidOnce(found) ? warningKey(found) : adviceKey(found)
 	);
@@ -104,16 +112,16 @@ class Printer {
 		private readonly sources: readonly Source[],
 		private readonly patches: readonly Patch[],
 		private readonly options: ReportOptions,
-		private readonly remarks: ReadonlyMap<Finding, readonly Remark[]> = new Map()
+		private readonly remarks: ReadonlyMap<DrillFinding, readonly Remark[]> = new Map()
 	) {
 		this.width = options.width ? Math.min(options.width, MAX_WIDTH) : Infinity;
 	}
 
-	startHere({ level }: Finding): string {
+	startHere({ level }: DrillFinding): string {
 		return this.paragraph([['bold', texts.startHere[level]]]);
 	}
 
-	finding(found: Finding): string {
+	finding(found: DrillFinding): string {
 		const { isVerbose } = this.options;
 		const [headline, happened, advice] = sentencesOf(found, texts);
 		const { source, line } = placeOfLine(this.sources, found.line);
@@ -126,7 +134,7 @@ class Printer {
 		].join('');
 	}
 
-	changed(found: Finding, how: 'fixed' | 'improved'): string {
+	changed(found: DrillFinding, how: 'fixed' | 'improved'): string {
 		const [headline] = sentencesOf(found, texts);
 		return (
 			this.paragraph([this.place(found), ['green', `${how}:`], headline, ['dim', `[${found.kind}]`]]) +
@@ -135,7 +143,7 @@ class Printer {
 	}
 
 	/** Formats a warning as one paragraph, without an excerpt. */
-	short(found: Finding): string {
+	short(found: DrillFinding): string {
 		const [headline, happened] = sentencesOf(found, texts);
 		return (
 			this.head(found, headline, texts.sentences([happened, this.advice(found), this.cite(found)])) + this.patch(found)
@@ -143,8 +151,8 @@ class Printer {
 	}
 
 	/** Lists the other services that have the same warning as `first`, with their advice and notes if those differ. */
-	likewise(others: readonly Finding[], first: Finding): string {
-		const keyOf = (found: Finding): string => JSON.stringify(this.remarks.get(found)?.map(({ text }) => text));
+	likewise(others: readonly DrillFinding[], first: DrillFinding): string {
+		const keyOf = (found: DrillFinding): string => JSON.stringify(this.remarks.get(found)?.map(({ text }) => text));
 		const blocks = grouped(others, keyOf).map((group) => {
 			const [next] = group;
 			const services = group.map((found) => `\`${found.service}\` (${this.place(found).slice(0, -1)})`).join(', ');
@@ -218,23 +226,23 @@ class Printer {
 		return lines.map((spans) => this.paragraph(spans)).join('');
 	}
 
-	private place(found: Finding): string {
+	private place(found: DrillFinding): string {
 		const { source, line } = placeOfLine(this.sources, found.line);
 		return `${source.name}:${line}:`;
 	}
 
 	/** Formats a finding's first line like a compiler diagnostic, so that editors and CI systems can parse it. */
-	private head(found: Finding, headline: string, body = ''): string {
+	private head(found: DrillFinding, headline: string, body = ''): string {
 		const { level, kind } = found;
 		return this.paragraph([this.place(found), [level, `${level}:`], ['bold', headline], body, ['dim', `[${kind}]`]]);
 	}
 
-	private adviceOf(found: Finding): Remark | undefined {
+	private adviceOf(found: DrillFinding): Remark | undefined {
 		return this.remarks.get(found)?.find(({ type }) => type === 'advice');
 	}
 
 	/** Returns a finding's advice, or a reference to the earlier finding that has it. */
-	private advice(found: Finding): string {
+	private advice(found: DrillFinding): string {
 		const { text = '', first = found } = this.adviceOf(found) ?? {};
 		if (first === found) return text;
 		return ['', found.service].includes(first.service)
@@ -243,7 +251,7 @@ class Printer {
 	}
 
 	/** Refers to the notes with a finding's conditions and assumptions, and numbers the new ones. */
-	private cite(found: Finding): string {
+	private cite(found: DrillFinding): string {
 		const { cited } = this;
 		const reference = (lead: string, wanted: Remark['type']): string => {
 			const notes = this.remarks.get(found)?.filter(({ type }) => type === wanted) ?? [];
@@ -254,13 +262,13 @@ class Printer {
 		return texts.sentences([reference('First read', 'condition'), reference('Assumed: see', 'assumption')]);
 	}
 
-	private assumed({ restsOn = [] }: Finding): string {
+	private assumed({ restsOn = [] }: DrillFinding): string {
 		return restsOn
 			.map((one) => this.paragraph([['bold', 'Assumed:'], texts.assumptions[one.guess](one)], '  '))
 			.join('');
 	}
 
-	private patch(found: Finding): string {
+	private patch(found: DrillFinding): string {
 		const { patch, proof } = patchFor(this.patches, found) ?? {};
 		if (!patch || !proof) return '';
 		const withProof = (title: string): string => this.paragraph([['green', title], texts.proof(proof)], '  ');

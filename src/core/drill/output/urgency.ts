@@ -1,4 +1,4 @@
-import type { Finding, Kind } from '../report.ts';
+import type { DrillFinding, Kind } from '../report.ts';
 
 /** Ranks the kinds: what blocks the deployment, loses data, keeps visitors out, and only hurts in an update or outage. */
 const RANKS: Readonly<Record<Kind, number>> = {
@@ -23,9 +23,9 @@ const RANKS: Readonly<Record<Kind, number>> = {
 };
 
 /** Sorts findings in the order in which to fix them, errors first. JSON and SARIF keep the order of `findingsOf`. */
-export const byUrgency = (findings: readonly Finding[]): Finding[] =>
+export const byUrgency = (findings: readonly DrillFinding[]): DrillFinding[] =>
 	[...findings].sort((a, b) => a.level.localeCompare(b.level) || RANKS[a.kind] - RANKS[b.kind] || a.line - b.line);
 
 /** Returns true for a warning about an update or outage. The terminal leaves out its advice while there are errors. */
-export const canWait = ({ level, kind }: Finding): boolean =>
+export const canWait = ({ level, kind }: DrillFinding): boolean =>
 	level === 'warning' && RANKS[kind] >= RANKS['update-drops-requests'];

@@ -1,9 +1,9 @@
 import type { Source } from '../input.ts';
-import type { Finding, Run } from '../report.ts';
+import type { DrillFinding, Run } from '../report.ts';
 
 /** Evidence that a patch fixes a finding: the results of the same test before and after the patch. */
 export interface Proof {
-	finding: Finding;
+	finding: DrillFinding;
 	before: Run;
 	after: Run;
 }
@@ -17,7 +17,7 @@ export interface Patch {
 }
 
 /** Returns the patch that fixes a finding, and its proof, or undefined if there's no such patch. */
-export function patchFor(patches: readonly Patch[], found: Finding): { patch: Patch; proof: Proof } | undefined {
+export function patchFor(patches: readonly Patch[], found: DrillFinding): { patch: Patch; proof: Proof } | undefined {
 	for (const patch of patches)
 		for (const proof of patch.proofs)
 			if (proof.finding.service === found.service && proof.finding.cause === found.cause) return { patch, proof };

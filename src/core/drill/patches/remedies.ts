@@ -1,4 +1,4 @@
-import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
+import { findingsOf, type Cause, type DrillFinding, type Report } from '../report.ts';
 import type { Service } from '../stack/services.ts';
 import { balancerLabel } from '../stack/sites.ts';
 import type { DeployedStack } from '../checks/deployed-stack.ts';
@@ -9,14 +9,14 @@ import { usesHostPorts } from './capacity.ts';
 
 /** Proposed edits for a finding, which haven't been tested yet. */
 export interface Remedy {
-	finding: Finding;
+	finding: DrillFinding;
 	edits: Edit[];
 }
 
 interface Case {
 	service: Service;
 	stage: DeployedStack;
-	finding: Finding;
+	finding: DrillFinding;
 	/** Edits that add a health check. Empty if the service already has a check, or no reliable check is known. */
 	check: Edit[];
 }

@@ -1,4 +1,4 @@
-import type { Condition, Finding } from '../report.ts';
+import type { Condition, DrillFinding } from '../report.ts';
 import { patchFor, type Patch } from './patch.ts';
 
 /** For each condition, the `x-swarmlab` key and value with which the user confirms that it's met. */
@@ -10,5 +10,5 @@ export const CONDITION_HINTS: Partial<Record<Condition, readonly [key: string, v
 };
 
 /** Returns true if a finding has a known fix that's only suggested, not applied. */
-export const isSuggestion = (found: Finding, patches: readonly Patch[]): boolean =>
+export const isSuggestion = (found: DrillFinding, patches: readonly Patch[]): boolean =>
 	found.conditions !== undefined && !patchFor(patches, found);

@@ -1,19 +1,19 @@
 import type { Steps } from '../checks/swarm-copy.ts';
 import { CannotDrill, type Source } from '../input.ts';
-import { findingsOf, hasErrors, type Finding, type Report, type Run } from '../report.ts';
+import { findingsOf, hasErrors, type DrillFinding, type Report, type Run } from '../report.ts';
 import type { DeployedStack } from '../checks/deployed-stack.ts';
 import { checkedEdits } from './checked-edits.ts';
 import type { Patch, Proof } from './patch.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
 
 /** One version of the stack files, with the results of running all tests on it. */
-export interface Trial {
+export interface PatchTrial {
 	sources: Source[];
 	report: Report;
 	stage: DeployedStack | undefined;
 }
 
-type TryOut = (sources: Source[]) => Steps<Trial>;
+type TryOut = (sources: Source[]) => Steps<PatchTrial>;
 
 /** Maximum number of trials per search. Each trial is expensive, because it reruns all tests. */
 const MAX_TRIALS = 6;
@@ -23,7 +23,7 @@ const MAX_SEARCHES = 3;
  * Finds the fixes that resolve findings without causing new ones. All fixes are tested together, so most stacks need
  * only one trial.
  */
-export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report, 'patches' | 'patched'>> {
+export function* findPatches(original: PatchTrial, tryOut: TryOut): Steps<Pick<Report, 'patches' | 'patched'>> {
 	const remedies: Remedy[] = [];
 	let best = original;
 	// Search again if a fix was dropped, because another fix may have caused the problem. Otherwise, a second drill would
@@ -50,12 +50,12 @@ export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report
 }
 
 function* search(
-	base: Trial,
+	base: PatchTrial,
 	tryOut: TryOut
-): Steps<{ trial: Trial; remedies: Remedy[]; hasDropped: boolean } | undefined> {
+): Steps<{ trial: PatchTrial; remedies: Remedy[]; hasDropped: boolean } | undefined> {
 	/** Maps each fix proposed so far to the report that contains its finding. */
 	const origins = new Map<Remedy, Report>();
-	function newRemedies({ sources, report, stage }: Trial): Remedy[] {
+	function newRemedies({ sources, report, stage }: PatchTrial): Remedy[] {
 		if (!stage) return [];
 		const found = remediesFor(report, stage).filter(({ finding, edits }) => {
 			const { service, cause } = finding;
@@ -69,7 +69,7 @@ function* search(
 	}
 	let remedies = newRemedies(base);
 	for (let i = 0; i < MAX_TRIALS && remedies.length > 0; i++) {
-		let trial: Trial;
+		let trial: PatchTrial;
 		try {
 			trial = yield* tryOut(applied(base, remedies));
 		} catch (error) {
@@ -91,23 +91,23 @@ function* search(
 	return undefined;
 }
 
-const applied = ({ sources, stage }: Trial, remedies: readonly Remedy[]): Source[] =>
+const applied = ({ sources, stage }: PatchTrial, remedies: readonly Remedy[]): Source[] =>
 	remedies.reduce(
 		(soFar, { finding, edits }) => checkedEdits(stage!.file, soFar, finding.service, edits) ?? soFar,
 		sources
 	);
 
 /** Returns false for a warning that no test confirms. It counts neither for a patch nor against it. */
-const isTested = ({ cause, kind }: Finding): boolean =>
+const isTested = ({ cause, kind }: DrillFinding): boolean =>
 	cause !== 'notPushed' && cause !== 'refusedSysctl' && kind !== 'stays-stopped';
 
-const isAlike = (a: Finding, b: Finding): boolean =>
+const isAlike = (a: DrillFinding, b: DrillFinding): boolean =>
 	a.service === b.service && a.kind === b.kind && isTested(a) === isTested(b);
 
 /**
  * Returns evidence that a finding was fixed or improved, or undefined if its test didn't run again or did no better.
  */
-function proofOf(finding: Finding, was: Report, now: Report): Proof | undefined {
+function proofOf(finding: DrillFinding, was: Report, now: Report): Proof | undefined {
 	const has = ({ findings }: Run): boolean => findings.some((one) => isAlike(one, finding));
 	const before = was.runs.find(has) ?? was.runs[0]!;
 	const after = now.runs.find(({ type, service }) => type === before.type && service === before.service);
@@ -125,7 +125,7 @@ function proofOf(finding: Finding, was: Report, now: Report): Proof | undefined 
 }
 
 /** Returns true if an error has been downgraded to a warning in the report `now`. */
-function isDowngraded(finding: Finding, now: Report): boolean {
+function isDowngraded(finding: DrillFinding, now: Report): boolean {
 	const left = findingsOf(now).filter((one) => isAlike(one, finding));
 	return finding.level === 'error' && left.length > 0 && !hasErrors(left);
 }
@@ -136,7 +136,7 @@ function isDowngraded(finding: Finding, now: Report): boolean {
  */
 function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[] {
 	const old = findingsOf(was).filter(isTested);
-	const lastFor = ({ service }: Finding): Remedy[] =>
+	const lastFor = ({ service }: DrillFinding): Remedy[] =>
 		remedies.filter((one) => one.finding.service === service).slice(-1);
 	const regressions = findingsOf(now).filter((found) => {
 		if (!isTested(found)) return false;

@@ -1,5 +1,5 @@
 import { Masks, splitWords } from './masks.ts';
-import type { Assumption, Cause, Finding, AssumptionKind, Report } from '../report.ts';
+import type { Assumption, Cause, DrillFinding, AssumptionKind, Report } from '../report.ts';
 
 const MAX_DETAIL_LENGTH = 240;
 
@@ -60,7 +60,7 @@ export class Redactor {
 	private readonly inDetails: Masks;
 	/** Words that aren't redacted on their own, even if they're part of a secret value. */
 	private readonly open: Set<string>;
-	private readonly cleaned = new WeakSet<Finding | Assumption>();
+	private readonly cleaned = new WeakSet<DrillFinding | Assumption>();
 
 	constructor(private readonly stackText: string) {
 		this.open = new Set(splitWords(stackText));

@@ -2,7 +2,7 @@ import { SwarmCopy, type Steps } from '../checks/swarm-copy.ts';
 import { checkRiskySettings } from '../checks/risky-settings.ts';
 import { Deployment } from '../checks/deploy.ts';
 import { CannotDrill, type DrillInput } from '../input.ts';
-import { assumption, ROUTE_CAUSES, type Finding, type Report } from '../report.ts';
+import { assumption, ROUTE_CAUSES, type DrillFinding, type Report } from '../report.ts';
 import type { Service } from '../stack/services.ts';
 import { Setup, type Amendments } from './setup.ts';
 import { sitesNeeding } from '../stack/sites.ts';
@@ -36,7 +36,7 @@ export function* deploy(
 	 * Findings about broken routes, by service. They're kept across attempts, because the next attempt bypasses these
 	 * routes.
 	 */
-	const badRoutes = new Map<string, Finding>();
+	const badRoutes = new Map<string, DrillFinding>();
 	for (let attempt = 1; ; attempt++) {
 		const setup = new Setup(request, file, services, store, amendments);
 		const deployment = new Deployment(setup, file, services);

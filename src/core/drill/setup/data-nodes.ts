@@ -1,7 +1,7 @@
 import { isWanted } from '../../view/task-states.ts';
 import type { SwarmCopy, Steps } from '../checks/swarm-copy.ts';
 import type { DrillInput } from '../input.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import type { DataMount, Service } from '../stack/services.ts';
 import { hasFailed, isWaiting } from '../checks/settle.ts';
 import type { StackFile } from '../stack/stack-file.ts';
@@ -52,7 +52,7 @@ export function checkDataNodes(
 	file: StackFile,
 	services: readonly Service[],
 	homes: DrillInput['homes']
-): Finding[] {
+): DrillFinding[] {
 	return services.flatMap((service) => {
 		const { name, config } = service;
 		const nodes = dataNodesOf(service, homes);

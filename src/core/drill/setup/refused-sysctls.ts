@@ -1,6 +1,6 @@
 import { isMap, type YamlMap } from '../../docker/compose/yaml/read.ts';
 import { refusedSysctl } from '../../engine/containers/sysctls.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import { networksOf, type Service } from '../stack/services.ts';
 import type { StackFile } from '../stack/stack-file.ts';
 
@@ -8,12 +8,12 @@ import type { StackFile } from '../stack/stack-file.ts';
  * Warns about the sysctls with which no task can start, and removes them, so that the drill can test the rest.
  * @param adapted the service's YAML that the drill deploys
  */
-export function removeRefusedSysctls(service: Service, file: StackFile, adapted: YamlMap): Finding[] {
+export function removeRefusedSysctls(service: Service, file: StackFile, adapted: YamlMap): DrillFinding[] {
 	const isOnHostNetwork = networksOf(service).some((key) => {
 		const { external, name = key } = file.loaded.networks.get(key) ?? {};
 		return external?.external && name === 'host';
 	});
-	const refused = new Map<string, Finding>();
+	const refused = new Map<string, DrillFinding>();
 	for (const name of service.config.sysctls?.keys() ?? []) {
 		const detail = refusedSysctl(name, isOnHostNetwork);
 		if (detail === undefined) continue;

@@ -13,7 +13,7 @@ import type { DrillInput } from '../input.ts';
 import { USER_VALUES_PATH } from '../redaction/user-values.ts';
 import { placementOf } from './placement.ts';
 import { removeRefusedSysctls } from './refused-sysctls.ts';
-import { assumption, finding, type Assumption, type MessageParams, type Finding } from '../report.ts';
+import { assumption, finding, type Assumption, type MessageParams, type DrillFinding } from '../report.ts';
 import {
 	checkOf,
 	isSharedPath,
@@ -51,7 +51,7 @@ export class Setup {
 	readonly files: { machine: string; path: string; text: string }[] = [];
 	readonly commands: { machine: string; line: string }[] = [];
 	readonly assumptions: Assumption[] = [];
-	readonly findings: Finding[] = [];
+	readonly findings: DrillFinding[] = [];
 	/** Maps each service that uses a stand-in image to the port it listens on. */
 	readonly standIns = new Map<string, number>();
 	/** Names of the services whose files or folders have made-up content. */
@@ -63,7 +63,7 @@ export class Setup {
 	/** The assumption about the number of nodes. Empty if the user chose that number. */
 	readonly count: Assumption[];
 	/** Problems that would break tasks on some nodes, but that the drill worked around so that its tests could run. */
-	readonly averted: Finding[] = [];
+	readonly averted: DrillFinding[] = [];
 	readonly stack: string;
 	readonly swarm: Recording;
 	readonly deploy: string;

@@ -1,7 +1,7 @@
 import { findLookalikes } from '../../formats/lookalikes.ts';
 import type { Source } from '../input.ts';
 import { linesOf } from '../output/lines.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 
 /**
  * Replaces the errors that lookalike characters cause with one that names the first of them. Docker's own message often
@@ -10,9 +10,9 @@ import { finding, type Finding } from '../report.ts';
  */
 export function blameLookalikes(
 	sources: readonly Source[],
-	findings: Finding[],
-	check: (sources: readonly Source[]) => Finding[]
-): Finding[] {
+	findings: DrillFinding[],
+	check: (sources: readonly Source[]) => DrillFinding[]
+): DrillFinding[] {
 	const odd: { line: number; sign: string }[] = [];
 	let offset = 0;
 	const repaired = sources.map(({ name, text }) => {

@@ -7,7 +7,7 @@ import { parseGoInt } from '../../docker/compose/yaml/numbers.ts';
 import { isMap, type Yaml } from '../../docker/compose/yaml/read.ts';
 import { Timestamp } from '../../docker/compose/yaml/scalar.ts';
 import { linesOf } from '../output/lines.ts';
-import { finding, type Cause, type Finding } from '../report.ts';
+import { finding, type Cause, type DrillFinding } from '../report.ts';
 import { namesRead } from './names-read.ts';
 import { isDeployed, valueAt, type ParsedSource } from './parsed-sources.ts';
 
@@ -20,7 +20,7 @@ const OCTAL_LOOKING = /^[4-7](?:00|[4-7][04-7])$/;
 
 type Change = [cause: Cause, detail: string];
 
-export function changedValues(parts: readonly ParsedSource[]): Finding[] {
+export function changedValues(parts: readonly ParsedSource[]): DrillFinding[] {
 	return parts.flatMap(({ text, content, offset }, i) => {
 		const lines = new YamlLines(text);
 		const rows = linesOf(text);
@@ -40,7 +40,7 @@ export function changedValues(parts: readonly ParsedSource[]): Finding[] {
 }
 
 /** Finds `${NAME:?message}` with a hyphen in its message, which Docker's client takes for the start of a default. */
-export function messagesAsDefaults(parts: readonly ParsedSource[]): Finding[] {
+export function messagesAsDefaults(parts: readonly ParsedSource[]): DrillFinding[] {
 	return parts.flatMap((part) => {
 		const found = scalarsIn(part.content, []).flatMap(([place, value]) =>
 			namesRead(value).flatMap((read) => (/^\w+:?\?/.test(read) ? { place, name: read.split(/\W/)[0]! } : []))

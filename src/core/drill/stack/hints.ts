@@ -1,5 +1,5 @@
 import type { ServiceConfig } from '../../docker/compose/types.ts';
-import type { Finding, Kind } from '../report.ts';
+import type { DrillFinding, Kind } from '../report.ts';
 
 /** Information that the user provides about a service, under `x-swarmlab` or in its Dockerfile. */
 export interface Hints {
@@ -23,5 +23,5 @@ export interface Hints {
 }
 
 /** Returns the user's reason for accepting a finding, or undefined if it isn't accepted. */
-export const whyAccepted = (hints: ReadonlyMap<string, Hints>, { service, kind }: Finding): string | undefined =>
+export const whyAccepted = (hints: ReadonlyMap<string, Hints>, { service, kind }: DrillFinding): string | undefined =>
 	hints.get(service)?.accept?.get(kind) ?? hints.get('')?.accept?.get(kind);

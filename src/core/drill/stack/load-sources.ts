@@ -5,7 +5,7 @@ import { CliError } from '../../docker/errors.ts';
 import { HOME } from '../../world/file-inputs.ts';
 import { lineFinder, type ParsedSource } from './parsed-sources.ts';
 import { HINTS_KEY } from './read-hints.ts';
-import { finding, hasErrors, type Finding } from '../report.ts';
+import { finding, hasErrors, type DrillFinding } from '../report.ts';
 
 const PATH = `${HOME}/stack`;
 
@@ -13,7 +13,7 @@ const PATH = `${HOME}/stack`;
 export function loadSources(
 	parts: readonly ParsedSource[],
 	context: DeployContext
-): { loaded?: ComposeFile; findings: Finding[] } {
+): { loaded?: ComposeFile; findings: DrillFinding[] } {
 	const findings = parts.flatMap((part) => findingsIn(part, context));
 	if (hasErrors(findings)) return { findings };
 	const load = (some: readonly ParsedSource[]): ComposeFile | CliError =>
@@ -40,7 +40,7 @@ export function loadSources(
 	return hasErrors(findings) ? { findings } : { loaded, findings };
 }
 
-function findingsIn({ text, offset }: ParsedSource, context: DeployContext): Finding[] {
+function findingsIn({ text, offset }: ParsedSource, context: DeployContext): DrillFinding[] {
 	return checkStack(text, PATH, { ...context, isPartial: true }).flatMap(({ service, ...found }) => {
 		const line = offset + found.line;
 		if (found.kind === 'unset' || found.kind === 'misread') return [];

@@ -5,7 +5,7 @@ import { nearestWord } from '../../lesson/lesson-error.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Hints } from './hints.ts';
 import { lineFinder, valueAt, type ParsedSource } from './parsed-sources.ts';
-import { finding, KINDS, type Finding } from '../report.ts';
+import { finding, KINDS, type DrillFinding } from '../report.ts';
 
 export const HINTS_KEY = 'x-swarmlab';
 /** Maximum value of the `starts` hint. The drill would time out on a service that takes much longer to start. */
@@ -48,7 +48,7 @@ function ifBoolean(value: Yaml | undefined, make: (isOn: boolean) => Hints): Hin
  * @param services the names of the services in all stack files
  * @returns a warning for each invalid hint
  */
-export function readHints(part: ParsedSource, services: readonly string[], hints: Map<string, Hints>): Finding[] {
+export function readHints(part: ParsedSource, services: readonly string[], hints: Map<string, Hints>): DrillFinding[] {
 	const reader = new HintReader(part, hints);
 	reader.checkSpelling('', []);
 	for (const key of reader.keysAt('', [HINTS_KEY], ['services', 'accept'])) {
@@ -65,7 +65,7 @@ export function readHints(part: ParsedSource, services: readonly string[], hints
 
 class HintReader {
 	/** Warnings keyed by line and name, so that a mistake in a shared YAML anchor is reported only once. */
-	readonly findings = new Map<string, Finding>();
+	readonly findings = new Map<string, DrillFinding>();
 	private readonly lineOf: (place: KeyPath) => number;
 
 	constructor(

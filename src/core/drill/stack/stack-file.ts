@@ -21,7 +21,7 @@ import { loadSources } from './load-sources.ts';
 import { CannotDrill, sourcesOf, type DrillInput, type Source } from '../input.ts';
 import { lineFinder, mergeSources, writtenAt, type ParsedSource } from './parsed-sources.ts';
 import { readHints } from './read-hints.ts';
-import { assumption, finding, type Assumption, type Finding } from '../report.ts';
+import { assumption, finding, type Assumption, type DrillFinding } from '../report.ts';
 import { unreadEnvFile } from './unread-env-file.ts';
 import { variablesOf, type Variables } from './variables.ts';
 
@@ -73,7 +73,7 @@ export function readStackFile(
 	request: DrillInput,
 	era: Era,
 	redactor: Redactor
-): { file?: StackFile; findings: Finding[] } {
+): { file?: StackFile; findings: DrillFinding[] } {
 	const sources = sourcesOf(request);
 	if (sources.reduce((sum, { text }) => sum + text.length, 0) > DRILL_LIMITS.characters)
 		throw new CannotDrill('characters');
@@ -95,11 +95,11 @@ export function readStackFile(
 	const { loaded, findings } = loadSources(parts, context);
 	if (!loaded) {
 		const lines = sources.flatMap(({ text }) => linesOf(text));
-		const guessesIn = ({ cause, detail, line }: Finding): Assumption[] =>
+		const guessesIn = ({ cause, detail, line }: DrillFinding): Assumption[] =>
 			cause === 'invalid' && !/Additional property|interpolation format/.test(detail)
 				? madeUpIn(lines[line - 1] ?? '', variables.assumptions)
 				: [];
-		const check = (others: readonly Source[]): Finding[] => {
+		const check = (others: readonly Source[]): DrillFinding[] => {
 			const parsed = others.map((other, i) => partOf(other, i, parse(other)));
 			return loadSources(parsed, context).findings;
 		};

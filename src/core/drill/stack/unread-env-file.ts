@@ -2,7 +2,7 @@ import { mapStrings } from '../../docker/compose/interpolate.ts';
 import { InterpolationError, substitute } from '../../docker/compose/template.ts';
 import { YamlLines } from '../../docker/compose/yaml/lines.ts';
 import type { DrillInput } from '../input.ts';
-import { finding, type Finding } from '../report.ts';
+import { finding, type DrillFinding } from '../report.ts';
 import { isDeployed, type ParsedSource } from './parsed-sources.ts';
 import { inheritedVariables, type Variables } from './variables.ts';
 
@@ -14,7 +14,7 @@ export function unreadEnvFile(
 	parts: readonly ParsedSource[],
 	{ values, fromFile }: Variables,
 	request: DrillInput
-): Finding[] {
+): DrillFinding[] {
 	if (fromFile.length === 0 || request.envFiles?.length) return [];
 	const filled = (text: string, without?: string): string | undefined => {
 		try {

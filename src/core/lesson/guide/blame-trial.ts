@@ -17,7 +17,7 @@ import { activityInStep, ENVIRONMENT, environmentBefore, missingActions } from '
 import { readFiles, saveAgain, writtenSince, type OwnFile } from './own-files.ts';
 import { lastUndoableAction, rewoundTo } from './undoable-action.ts';
 
-export interface Trial {
+export interface BlameTrial {
 	/** The index of the step that has to be finished. */
 	step: number;
 	/** The virtual times of the inputs that the trace points to, newest first. */
@@ -52,7 +52,7 @@ const HANG_MS = 45_000;
  * Finds the newest suspect before which the step can be finished.
  * @param present a copy of the learner's cluster, which the trial uses up
  */
-export function* tryBlame(trial: Trial, present: TestWorld, copyWorld: WorldCopier): Play<Verdict> {
+export function* tryBlame(trial: BlameTrial, present: TestWorld, copyWorld: WorldCopier): Play<Verdict> {
 	const recording = present.machines.recording();
 	const commands = present.runner.view.commands.map((command) => ({ ...command }));
 	const invariant = present.runner.lesson.steps[trial.step]!.always?.[trial.invariant ?? -1];

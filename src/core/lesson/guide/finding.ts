@@ -44,7 +44,7 @@ export type Todo =
 	| { kind: 'run' | 'left'; action: Action }
 	| { kind: 'running'; command: CommandView };
 
-export type Finding =
+export type GuideFinding =
 	| Obstacle
 	| Todo
 	/** The step's test has failed. */
@@ -60,15 +60,15 @@ export type Finding =
 	| { kind: 'onPath'; action?: Action }
 	| { kind: 'done' };
 
-export const isObstacle = (finding: Finding | undefined): finding is Obstacle =>
+export const isObstacle = (finding: GuideFinding | undefined): finding is Obstacle =>
 	OBSTACLE_KINDS.some((kind) => kind === finding?.kind);
 
 /** Returns true for a sentence that says why the open goal isn't reached, or what to do about that. */
-export const isAboutGoal = (finding: Finding | undefined): boolean =>
+export const isAboutGoal = (finding: GuideFinding | undefined): boolean =>
 	['countdown', 'note', 'inVain', 'hint', 'card'].includes(finding?.kind ?? '');
 
 /** Returns true if a finding leaves room to name the next card, which would otherwise be a second piece of advice. */
-export function allowsNextCard(finding: Finding | undefined): boolean {
+export function allowsNextCard(finding: GuideFinding | undefined): boolean {
 	if (finding?.kind === 'note') return finding.isOnPath ?? false;
 	return !(isObstacle(finding) || isAboutGoal(finding) || finding?.kind === 'test');
 }

@@ -3,7 +3,7 @@
 import { checksOf, type Step } from '../lesson-types.ts';
 import type { CheckState } from '../run/runner.ts';
 import { noteKey } from '../run/step-state.ts';
-import type { Finding, Obstacle, Todo } from './finding.ts';
+import type { GuideFinding, Obstacle, Todo } from './finding.ts';
 import type { StepDiagnosis } from './step-diagnosis.ts';
 
 export interface Situation {
@@ -25,10 +25,10 @@ export interface Situation {
 	diagnosis?: StepDiagnosis | undefined;
 }
 
-type Rank = (situation: Situation) => Finding | undefined;
+type Rank = (situation: Situation) => GuideFinding | undefined;
 
 /** Yields the findings, most important first. Later ranks only run on demand, because some start trials on copies. */
-export function* findingsIn(situation: Situation): Generator<Finding, undefined> {
+export function* findingsIn(situation: Situation): Generator<GuideFinding, undefined> {
 	const ranks: Rank[] = [
 		// What the learner has broken explains everything below it.
 		brokenInvariant,
@@ -61,16 +61,16 @@ export function* findingsIn(situation: Situation): Generator<Finding, undefined>
 	}
 }
 
-export const firstFinding = (situation: Situation): Finding | undefined => findingsIn(situation).next().value;
+export const firstFinding = (situation: Situation): GuideFinding | undefined => findingsIn(situation).next().value;
 
-function brokenInvariant(situation: Situation): Finding | undefined {
+function brokenInvariant(situation: Situation): GuideFinding | undefined {
 	const { broken, diagnosis } = situation;
 	if (broken < 0) return undefined;
 	const obstacle: Obstacle = { kind: 'broken', invariant: broken, ...diagnosis?.causeOfBroken(broken) };
 	return !obstacle.blame && namesMistake(situation) ? { ...obstacle, isInNote: true } : obstacle;
 }
 
-function blockingDamage(situation: Situation): Finding | undefined {
+function blockingDamage(situation: Situation): GuideFinding | undefined {
 	const { diagnosis } = situation;
 	const obstacle = diagnosis?.blockingDamage();
 	// An author can foresee a failed attempt at the step, but no other damage.
@@ -94,12 +94,12 @@ const openQuestion: Rank = ({ todo }) => (todo?.kind === 'question' ? todo : und
 const noteThatHasNotHelped: Rank = (situation) =>
 	hasNote(situation) && situation.diagnosis?.isStuck() ? { kind: 'asked' } : undefined;
 
-function cardInsteadOfWaiting(situation: Situation): Finding | undefined {
+function cardInsteadOfWaiting(situation: Situation): GuideFinding | undefined {
 	const action = isAtLoss(situation) ? situation.diagnosis?.nextCard() : undefined;
 	return action && { kind: 'card', action };
 }
 
-function hintInsteadOfWaiting(situation: Situation): Finding | undefined {
+function hintInsteadOfWaiting(situation: Situation): GuideFinding | undefined {
 	const hints = situation.step.blocks.filter(({ type }) => type === 'hint').length;
 	return (situation.hintsOpened ?? 0) < hints && isAtLoss(situation) ? { kind: 'hint' } : undefined;
 }
@@ -115,7 +115,7 @@ const countdown: Rank = ({ open }) =>
 const pointedNote: Rank = (situation) => (hasNote(situation) && !isPlain(situation) ? noteIn(situation) : undefined);
 
 /** A learner who is following the cards has done nothing wrong, so the next card takes the place of what's missing. */
-function cardsBeingFollowed(situation: Situation): Finding | undefined {
+function cardsBeingFollowed(situation: Situation): GuideFinding | undefined {
 	const { open, diagnosis } = situation;
 	if (!open || !diagnosis?.isOnPath()) return undefined;
 	if (!hasNote(situation)) return { kind: 'onPath' };
@@ -130,7 +130,7 @@ const remainingWork: Rank = ({ todo }) => (todo?.kind === 'question' ? undefined
 const completion: Rank = ({ isOver, open }) => (isOver && !open ? { kind: 'done' } : undefined);
 
 /** Returns the finding for the open goal's note. A note that says to wait, remove or restart is never about the next card. */
-const noteIn = ({ open, diagnosis }: Situation): Finding =>
+const noteIn = ({ open, diagnosis }: Situation): GuideFinding =>
 	!open?.check.noteKind && diagnosis?.isOnPath() ? { kind: 'note', isOnPath: true } : { kind: 'note' };
 
 /** Returns true if the open goal's note promises progress that won't come. */

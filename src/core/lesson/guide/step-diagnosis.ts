@@ -5,7 +5,7 @@ import { isRepair } from '../../view/text/faults.ts';
 import { checksOf, type Action, type Lesson } from '../lesson-types.ts';
 import type { StepState } from '../run/runner.ts';
 import { hasMovedOn } from '../run/step-state.ts';
-import { MAX_SUSPECTS, type Trial, type Verdict } from './blame-trial.ts';
+import { MAX_SUSPECTS, type BlameTrial, type Verdict } from './blame-trial.ts';
 import { isFollowingCards, nextCard } from './cards.ts';
 import {
 	damageIn,
@@ -27,7 +27,7 @@ import type { StepRun } from './solution-run.ts';
 export interface Forecast {
 	/** Returns the solution's run. */
 	runs(): readonly StepRun[] | undefined;
-	verdictOf(trial: Trial): Verdict | undefined;
+	verdictOf(trial: BlameTrial): Verdict | undefined;
 	/** True if waiting won't reach the open goal, or if the step's test has failed. */
 	isInVain: boolean;
 }
@@ -235,7 +235,7 @@ export class StepDiagnosis {
 		return { kind: kind === 'later' && verdict.isBlocked ? 'blocking' : kind, problem, blame };
 	}
 
-	private verdictOf(trial: Trial): Verdict | undefined {
+	private verdictOf(trial: BlameTrial): Verdict | undefined {
 		const verdict = this.forecast!.verdictOf(trial);
 		if (!verdict) this.isAwaitingVerdict = true;
 		return verdict;

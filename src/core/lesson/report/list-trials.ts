@@ -7,7 +7,7 @@ import { readsVisitors } from './report-test.ts';
 import { isChange, isWorthWatching, spansOf, type Span } from './spans.ts';
 import { partOf, type Take, type TestedGoal, type TestLog } from './test-log.ts';
 import type { Deed, TestReport } from './test-report.ts';
-import type { Outcome, TimedOutcome, Trial, TrialList } from './trial.ts';
+import type { Outcome, TimedOutcome, TestTrial, TrialList } from './trial.ts';
 
 export const MAX_TRIALS = 5;
 const MAX_OUTCOMES = 3;
@@ -54,9 +54,9 @@ export function listTrials(log: TestLog, report?: TestReport): TrialList {
 	return { trials, omitted: short.length - trials.length, isWorthWatching: trials.some(isWorthWatching) };
 }
 
-const changes = ({ deeds }: Trial): boolean => deeds.some(isChange);
+const changes = ({ deeds }: TestTrial): boolean => deeds.some(isChange);
 
-function trialsOf(take: Take, goal: TestedGoal, report: TestReport | undefined): Trial[] {
+function trialsOf(take: Take, goal: TestedGoal, report: TestReport | undefined): TestTrial[] {
 	const isSecret = secrecyOf(take.runner.lesson, take.runner.step) === 'incident';
 	const deeds = deedsOf(goal.played, goal.programs, isSecret);
 	// What was done after the failure can't have caused it.
@@ -70,12 +70,18 @@ function trialsOf(take: Take, goal: TestedGoal, report: TestReport | undefined):
 		const trial = trialOf(take, goal, { ...span, to: isFollowed ? end - 1 : end }, verdict, isSecret);
 		return { ...trial, outcomes: listed(trial.outcomes, isFailed ? report : undefined) };
 	});
-	const isNews = (one: Trial): boolean =>
+	const isNews = (one: TestTrial): boolean =>
 		one.verdict === 'failed' || changes(one) || (trials.length === 1 && one.outcomes.length > 0);
 	return trials.filter(isNews);
 }
 
-function trialOf(take: Take, goal: TestedGoal, span: Span, verdict: Trial['verdict'], isSecret: boolean): Trial {
+function trialOf(
+	take: Take,
+	goal: TestedGoal,
+	span: Span,
+	verdict: TestTrial['verdict'],
+	isSecret: boolean
+): TestTrial {
 	const { from, undoing, changedAt = Infinity } = span;
 	const isUndone = undoing !== undefined && undoing.from <= span.to;
 	const lasted = { from, to: isUndone ? Math.max(from, undoing.from - 1) : span.to };
@@ -120,7 +126,7 @@ function diagramOf(
 	{ managers }: Take,
 	{ deeds }: Span,
 	outcomes: readonly Outcome[],
-	verdict: Trial['verdict'],
+	verdict: TestTrial['verdict'],
 	isSecret: boolean
 ): DiagramName {
 	const has = (...kinds: Outcome['kind'][]): boolean => outcomes.some(({ kind }) => kinds.includes(kind));
@@ -134,9 +140,9 @@ function diagramOf(
 }
 
 /** Joins neighbours that do the same to one machine after the other. Only the first of them is shown. */
-function inTurns(trials: readonly Trial[]): Trial[] {
-	const all: Trial[] = [];
-	const kindOf = ({ deeds }: Trial): string | undefined =>
+function inTurns(trials: readonly TestTrial[]): TestTrial[] {
+	const all: TestTrial[] = [];
+	const kindOf = ({ deeds }: TestTrial): string | undefined =>
 		deeds.length === 1 && IN_TURN.includes(deeds[0]!.kind) ? deeds[0]!.kind : undefined;
 	for (const trial of trials) {
 		const last = all.at(-1);

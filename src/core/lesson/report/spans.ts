@@ -1,6 +1,6 @@
 // Divides the deeds of a goal's test into spans, each of which tries one thing.
 import type { Deed, TimedDeed } from './test-report.ts';
-import type { Trial } from './trial.ts';
+import type { TestTrial } from './trial.ts';
 
 export interface Span {
 	/** What's being tried. Without a change, it's the most telling look. */
@@ -34,7 +34,7 @@ export const isChange = ({ kind }: Deed): boolean => !LOOKS.includes(kind);
 const GLIMPSE_MS = 1500;
 
 /** Returns true if a trial changed the cluster visibly, or if the cluster went wrong by itself. */
-export function isWorthWatching({ deeds, verdict, moments, from, to }: Trial): boolean {
+export function isWorthWatching({ deeds, verdict, moments, from, to }: TestTrial): boolean {
 	if (deeds.some(isChange)) return moments.length > 0 || to - from >= GLIMPSE_MS;
 	return verdict === 'failed' && deeds[0]!.kind === 'wait' && moments.length > 0;
 }

@@ -23,7 +23,7 @@ export type Outcome =
 	| { kind: 'visitors' | 'requests'; failed: number; total: number };
 
 /** One thing that a test tried. Times are virtual ms. */
-export interface Trial {
+export interface TestTrial {
 	deeds: Deed[];
 	/** True if it stands for several trials, in which the machines had their turns. */
 	isInTurn: boolean;
@@ -42,7 +42,7 @@ export interface Trial {
 }
 
 export interface TrialList {
-	trials: Trial[];
+	trials: TestTrial[];
 	/** The number of earlier trials that the list has no room for. */
 	omitted: number;
 	/** False if the tests only looked at the cluster. */

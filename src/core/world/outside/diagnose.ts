@@ -19,7 +19,7 @@ export interface FailedVisit {
 	services: readonly string[];
 }
 
-interface Finding {
+interface VisitDiagnosis {
 	failure: VisitFailure;
 	/** The trace event that caused the failure, or 0 if there is none. */
 	cause: number;
@@ -38,7 +38,7 @@ export function servicesOn({ legs }: Journey, view: ClusterView): string[] {
 /**
  * Finds the root cause of a failed request. Checks the deepest backend first, since a proxy's 502 is only a symptom.
  */
-export function diagnose(visit: FailedVisit): Finding {
+export function diagnose(visit: FailedVisit): VisitDiagnosis {
 	const { legs } = visit.journey;
 	const containers = legs.filter((leg) => leg.kind === 'container');
 	// Check for oversized packets first, because they make healthy containers look unresponsive.
@@ -59,7 +59,7 @@ export function diagnose(visit: FailedVisit): Finding {
 const isConnected = ({ state }: ContainerLeg): boolean => state === 'connected' || state === 'answered';
 
 /** @param sender the last container that the request reached before this hop */
-function diagnoseLeg(leg: Leg, sender: ContainerLeg | undefined, visit: FailedVisit): Finding | undefined {
+function diagnoseLeg(leg: Leg, sender: ContainerLeg | undefined, visit: FailedVisit): VisitDiagnosis | undefined {
 	if (leg.kind === 'machine') return undefined;
 	if (leg.kind === 'container') return diagnoseContainer(leg, visit);
 	const services = servicesOf(visit.view);
@@ -90,7 +90,7 @@ function diagnoseLeg(leg: Leg, sender: ContainerLeg | undefined, visit: FailedVi
  * Finds a service that had no running task when a proxy tried its virtual IP. That attempt takes seconds to fail, so the
  * service may have a task again by now.
  */
-function startedTooLate(leg: Leg, visit: FailedVisit): Finding | undefined {
+function startedTooLate(leg: Leg, visit: FailedVisit): VisitDiagnosis | undefined {
 	if (leg.kind !== 'no route') return undefined;
 	const { view, journey } = visit;
 	const service = servicesOf(view).find(
@@ -103,7 +103,7 @@ function startedTooLate(leg: Leg, visit: FailedVisit): Finding | undefined {
 	return { failure: { why: 'no task', service: service.name }, cause: causeOfNoTasks(service.id, visit) };
 }
 
-function diagnoseContainer(leg: ContainerLeg, visit: FailedVisit): Finding | undefined {
+function diagnoseContainer(leg: ContainerLeg, visit: FailedVisit): VisitDiagnosis | undefined {
 	if (leg.isTooLarge)
 		return { failure: { why: 'too large', from: leg.from, machine: leg.machine }, cause: lastChange(leg, visit) };
 	if (leg.state === 'answered' && visit.page.failure === undefined) return undefined;
@@ -127,7 +127,7 @@ function diagnoseContainer(leg: ContainerLeg, visit: FailedVisit): Finding | und
  * Finds a previously used service that has no running tasks. Proxies don't contact such a service, so it doesn't appear
  * in the request's path.
  */
-function missingService(visit: FailedVisit): Finding | undefined {
+function missingService(visit: FailedVisit): VisitDiagnosis | undefined {
 	const { view } = visit;
 	const id = visit.services.findLast((one) => !hasRunningTask(one, view));
 	if (id === undefined) return undefined;
@@ -139,7 +139,7 @@ function missingService(visit: FailedVisit): Finding | undefined {
 }
 
 /** Diagnoses a request that never reached a container. */
-function diagnoseEntryNode(visit: FailedVisit): Finding {
+function diagnoseEntryNode(visit: FailedVisit): VisitDiagnosis {
 	const { view, via, page } = visit;
 	const { port, host } = parseUrl(page.url)!;
 	if (isUnreachable(via, via, visit))
@@ -159,7 +159,7 @@ function diagnoseEntryNode(visit: FailedVisit): Finding {
  * Diagnoses a bad response when all containers on the path are running. The most recent container start is taken as the
  * cause.
  */
-function diagnoseResponse(legs: readonly ContainerLeg[], visit: FailedVisit): Finding {
+function diagnoseResponse(legs: readonly ContainerLeg[], visit: FailedVisit): VisitDiagnosis {
 	const { status, failure } = visit.page;
 	const emptied = legs.map(({ taskId }) => visit.net.sim.trace.latest.get(`${taskId} volume`) ?? 0);
 	const cause = Math.max(...legs.map((leg) => lastChange(leg, visit)), ...emptied);
@@ -177,7 +177,7 @@ function diagnoseResponse(legs: readonly ContainerLeg[], visit: FailedVisit): Fi
 	};
 }
 
-function diagnoseTask(task: TaskSummary, visit: FailedVisit): Finding | undefined {
+function diagnoseTask(task: TaskSummary, visit: FailedVisit): VisitDiagnosis | undefined {
 	const machine = visit.view.machineOfNode(task.nodeId);
 	if (isUnreachable(machine, visit.via, visit))
 		return { failure: { why: 'unreachable', machine }, cause: causeOfUnreachable(machine, visit.via, visit) };

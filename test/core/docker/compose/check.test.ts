@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkStack, type Finding } from '../../../../src/core/docker/compose/check.ts';
+import { checkStack, type StackFinding } from '../../../../src/core/docker/compose/check.ts';
 import { suggestions } from '../../../../src/core/docker/compose/suggest.ts';
 import type { EraId } from '../../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -9,7 +9,7 @@ import { World } from '../../../../src/common/eager-world.ts';
 const PATH = '/root/compose.yaml';
 const WEB = 'services:\n  web:\n    image: nginx\n';
 
-function manager(era: EraId = '28.2'): { world: World; check(text: string, path?: string): Finding[] } {
+function manager(era: EraId = '28.2'): { world: World; check(text: string, path?: string): StackFinding[] } {
 	const cluster = { machines: numberedMachines(1, 0), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({ version: 1, seed: 1, era, cluster, lesson: '', inputs: [], end: 0 });
 	return { world, check: (text, path = PATH) => checkStack(text, path, diskOf(world.machine('mgr1'))) };

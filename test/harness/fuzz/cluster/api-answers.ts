@@ -3,13 +3,13 @@ import type { ApiRequest, ApiResponse } from '../../../../src/core/api/wire/http
 import { HAS_DESCRIPTION } from '../../api-description/description.ts';
 import { describedVersion, judgeOf } from '../../api-description/judges.ts';
 import { shapeOf } from '../../api-description/shape.ts';
-import type { Findings } from './invariants.ts';
+import type { InvariantLog } from './invariants.ts';
 
 /** Cached validation results by response shape: an error, '' if valid, or undefined if there's no schema. */
 const judged = new Map<string, string | undefined>();
 
 /** Returns a hook that validates engine responses against Docker's API description. */
-export function listenToAnswers(findings: Findings): ResponseHook {
+export function listenToAnswers(findings: InvariantLog): ResponseHook {
 	return (request, response, engineVersion) => {
 		const wrong = response.stream || response.status === 0 ? undefined : whatIsWrong(request, response, engineVersion);
 		if (wrong !== undefined)

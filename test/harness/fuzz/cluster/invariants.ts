@@ -37,7 +37,7 @@ export const problemText = ({ at, what, invariant }: Problem): string =>
 	`${(at / 1000).toFixed(1)} s: ${what}${invariant === undefined ? '' : ` (${invariant})`}`;
 
 /** Counts the checks of each invariant, and collects violations. */
-export class Findings {
+export class InvariantLog {
 	readonly problems: Problem[] = [];
 	readonly checks = Object.fromEntries(INVARIANTS.map((name) => [name, 0])) as Record<Invariant, number>;
 

@@ -1,7 +1,7 @@
 import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { World } from '../../../../src/core/world/world.ts';
 import type { AgreedStore } from './agreed-store.ts';
-import type { Findings } from './invariants.ts';
+import type { InvariantLog } from './invariants.ts';
 
 /** Checks one or more invariants. */
 export interface Rule {
@@ -16,7 +16,7 @@ export interface Rule {
 export interface Surroundings {
 	world: World;
 	agreed: AgreedStore;
-	findings: Findings;
+	findings: InvariantLog;
 }
 
 export type CreateRule = (around: Surroundings) => Rule;

@@ -5,7 +5,7 @@ import { World } from '../../../../src/common/eager-world.ts';
 import { thrown } from '../findings.ts';
 import { AgreedStore } from './agreed-store.ts';
 import { listenToAnswers } from './api-answers.ts';
-import { Findings } from './invariants.ts';
+import { InvariantLog } from './invariants.ts';
 import { writesAreDurable } from './durable-writes.ts';
 import { placementIsRight } from './placement.ts';
 import { electionsAreFair, logsAgree, promisesAreOnDisk, storesAgree } from './raft-rules.ts';
@@ -33,7 +33,7 @@ const RAFT_RULES: readonly CreateRule[] = [
 export interface Watched {
 	/** The number of committed Raft entries. */
 	commits: number;
-	findings: Findings;
+	findings: InvariantLog;
 }
 
 /**
@@ -42,7 +42,7 @@ export interface Watched {
  */
 export function watched(world: World, happen: (look: (calmMs: number) => void) => void): Watched {
 	const { sim } = world;
-	const findings = new Findings(sim);
+	const findings = new InvariantLog(sim);
 	const agreed = new AgreedStore(world);
 	const reasons = reasonsAreTrue({ world, agreed, findings });
 	let rules = [...RAFT_RULES.map((create) => create({ world, agreed, findings })), reasons];
@@ -72,7 +72,7 @@ export function watched(world: World, happen: (look: (calmMs: number) => void) =
 }
 
 /** Replays a recording and checks the invariants. The recording must end with a repaired cluster. */
-export function watchedRecording(recording: Recording): Findings {
+export function watchedRecording(recording: Recording): InvariantLog {
 	const world = new World(recording);
 	return watched(world, () => void world.sim.runUntil(recording.end)).findings;
 }

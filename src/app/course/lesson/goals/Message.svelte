@@ -1,7 +1,7 @@
 <!-- @component The one message below a step's goals, with at most one button. `core/lesson/guide/findings.ts` chooses it. -->
 <script lang="ts">
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
-	import { isAboutGoal, isObstacle, type Finding } from '../../../../core/lesson/guide/finding.ts';
+	import { isAboutGoal, isObstacle, type GuideFinding } from '../../../../core/lesson/guide/finding.ts';
 	import { AUTOPLAY } from '../../../simulation/autoplay/lazy.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../state/app-state.svelte.ts';
@@ -13,7 +13,7 @@
 
 	interface Props {
 		session: Session;
-		finding: Finding | undefined;
+		finding: GuideFinding | undefined;
 		/** The sentence that says that the step is complete, or '' if it isn't to be shown. */
 		done: string;
 	}

@@ -2,7 +2,7 @@
 import { pageLanguageOf } from '../../../../core/locale/languages.ts';
 import { directionOf } from '../../../../core/locale/language-tags.ts';
 import { codedHtml, observationHtml } from '../../../../common/goal-note.ts';
-import { isObstacle, type Finding } from '../../../../core/lesson/guide/finding.ts';
+import { isObstacle, type GuideFinding } from '../../../../core/lesson/guide/finding.ts';
 import type { PageTexts } from '../../../../languages/en/page.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import type { LessonNavigator } from '../../../state/lesson-navigator.svelte.ts';
@@ -23,7 +23,7 @@ export function noteHtml(session: Session, { lesson, step, guide }: LessonNaviga
 
 /** Returns '' for findings that have a component of their own, or need no words. */
 export function messageHtml(
-	finding: Finding | undefined,
+	finding: GuideFinding | undefined,
 	session: Session,
 	lessonNav: LessonNavigator,
 	t: PageTexts['goals']

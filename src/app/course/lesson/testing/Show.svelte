@@ -1,7 +1,7 @@
 <!-- @component Plays a test's film in the diagram's place, below a bar that marks it as a copy. -->
 <script lang="ts">
 	import { onDestroy } from 'svelte';
-	import type { Trial } from '../../../../core/lesson/report/trial.ts';
+	import type { TestTrial } from '../../../../core/lesson/report/trial.ts';
 	import type { TestingTexts } from '../../../../languages/en/testing.ts';
 	import { providePlay } from '../../../cluster/diagrams/play/play.ts';
 	import type { Player } from '../../../cluster/film/player.svelte.ts';
@@ -14,7 +14,7 @@
 
 	interface Props {
 		player: Player;
-		trials: readonly Trial[];
+		trials: readonly TestTrial[];
 		t: TestingTexts['show'];
 		isCauseHidden: boolean;
 		/** True while a prediction is open. */

@@ -1,12 +1,12 @@
 <!-- @component Lists what a test tried and what came of it. Its marks follow the film. -->
 <script lang="ts">
 	import { deedText, resultText } from '../../../../common/trial-text.ts';
-	import type { Trial, TrialTexts } from '../../../../core/lesson/report/trial.ts';
+	import type { TestTrial, TrialTexts } from '../../../../core/lesson/report/trial.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import Coded from '../../../ui/widgets/Coded.svelte';
 
 	interface Props {
-		trials: readonly Trial[];
+		trials: readonly TestTrial[];
 		t: TrialTexts;
 		/** The failure's report and the lesson's note, as HTML. */
 		say: string;

@@ -1,5 +1,5 @@
 // Entry point of the lazy chunk that plays a test's film.
-import type { Trial } from '../../../../core/lesson/report/trial.ts';
+import type { TestTrial } from '../../../../core/lesson/report/trial.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
 import { reviveView } from '../../../../core/view/revive.ts';
 import { loadFilm } from '../../../cluster/film/load-film.ts';
@@ -13,7 +13,7 @@ export { default as Show } from './Show.svelte';
 /** Returns a player for the last test's film, or undefined if the worker no longer has its trace. */
 export async function playerFor(
 	session: Session,
-	trials: readonly Trial[],
+	trials: readonly TestTrial[],
 	words: FilmWords,
 	language: Language
 ): Promise<Player | undefined> {

@@ -1,7 +1,7 @@
 // Cuts the trace of a test's copy into a film, with one chapter for each trial that's worth watching.
 import { deedText, outcomeText, resultText } from '../../../../common/trial-text.ts';
 import { isWorthWatching } from '../../../../core/lesson/report/spans.ts';
-import type { Trial, TrialTexts } from '../../../../core/lesson/report/trial.ts';
+import type { TestTrial, TrialTexts } from '../../../../core/lesson/report/trial.ts';
 import type { Film, Shot } from '../../../cluster/film/film.ts';
 import type { TestFootage } from '../../../simulation/worker/test-record.ts';
 
@@ -30,12 +30,12 @@ interface Stop {
 
 /** A chapter's index is that of its trial. */
 export function testFilm(
-	trials: readonly Trial[],
+	trials: readonly TestTrial[],
 	footage: TestFootage,
 	machines: Film['machines'],
 	words: FilmWords
 ): Film {
-	const weightOf = (trial: Trial): number => (!isWorthWatching(trial) ? 0 : trial.verdict === 'failed' ? 2 : 1);
+	const weightOf = (trial: TestTrial): number => (!isWorthWatching(trial) ? 0 : trial.verdict === 'failed' ? 2 : 1);
 	const total = trials.reduce((sum, trial) => sum + weightOf(trial), 0);
 	const shots = trials.flatMap((trial, chapter) => {
 		// A failure with nothing to see still needs its moment.
@@ -46,7 +46,7 @@ export function testFilm(
 	return { title: '', machines, ...footage, stories: [], chapters, shots };
 }
 
-function shotsOf(trial: Trial, chapter: number, ms: number, words: FilmWords): Shot[] {
+function shotsOf(trial: TestTrial, chapter: number, ms: number, words: FilmWords): Shot[] {
 	const stops = stopsOf(trial, trial.verdict === 'failed' || ms >= DETAILED_MS, words);
 	const total = stops.reduce((sum, { weight }) => sum + weight, 0);
 	return stops.map(({ t, caption, weight }, index) => {
@@ -57,7 +57,7 @@ function shotsOf(trial: Trial, chapter: number, ms: number, words: FilmWords): S
 	});
 }
 
-function stopsOf(trial: Trial, isDetailed: boolean, words: FilmWords): Stop[] {
+function stopsOf(trial: TestTrial, isDetailed: boolean, words: FilmWords): Stop[] {
 	const { from, to, verdict } = trial;
 	const { sequence, stop } = words.trials;
 	const shownAt = (afterMs: number): number => Math.min(to, from + afterMs + EFFECT_MS);
