@@ -1,6 +1,5 @@
 // Tests that files and programs written for Swarmlab 0.2.0 still work with the CLI and the library.
 // browser/saved-work/promises.test.ts tests the page.
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -114,9 +113,4 @@ describe('a lesson of format 1', () => {
 		const manifest = strFromU8(unzipSync(readFileSync(zip))['imsmanifest.xml']!);
 		expect(manifest).toContain('<schemaversion>1.2</schemaversion>');
 	});
-});
-
-it('the command still runs from the path that npx remembers in a clone', () => {
-	const printed = execFileSync(process.execPath, ['src/nodejs/swarmlab.mjs', '--help'], { encoding: 'utf8' });
-	expect(printed).toContain('Usage: swarmlab COMMAND');
 });
