@@ -20,7 +20,8 @@ import { rootOf } from '../../../src/core/view/diagnosis/problem.ts';
 const UNPLACEABLE = 'docker service update -d --constraint-add node.labels.x==y web';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```'].join('\n');
-const step = (id: string, commands: string[], that: string, say = 'The replicas are still starting.'): string =>
+const WAITING = 'The replicas are still starting.\n    waiting: true';
+const step = (id: string, commands: string[], that: string, say = WAITING): string =>
 	[
 		`## ${id} {#${id}}`,
 		fence('console', ...commands.map((command) => `mgr1$ ${command}`)),
@@ -170,7 +171,7 @@ describe('waiting', () => {
 
 describe('the first finding', () => {
 	const create = 'docker service create -d --name web nginx';
-	const bare = (commands: string[], that: string): string => step('one', commands, that).replace(/else:\n.*\n/, '');
+	const bare = (commands: string[], that: string): string => step('one', commands, that).replace(/else:\n(?: .*\n)+/, '');
 	function learnerAfter(own: Lesson, ...lines: string[]): CuriousLearner {
 		const play = TerminalPlay.at(own, own.steps.length - 1);
 		play.type(lines.map((text) => ({ type: 'command', node: 'mgr1', text })));
@@ -230,18 +231,9 @@ describe('the keys of a note', () => {
 			(one) => checksOf(one)[0]!.else[0]!.kind
 		);
 
-	it.each([
-		['The swarm is still replacing the replicas.', 'waiting'],
-		['Please wait.', 'waiting'],
-		['管理节点已经发现了。继续观察图中的变化。', 'waiting'],
-		['Run `docker service rm web`, and try again.', 'removes'],
-		['Traefik is starting. If it takes more than a minute, read its log.', undefined],
-		['The container is restarting because the password is wrong.', undefined],
-		['你还没有扩容。', undefined]
-	])('follow from "%s" in a lesson that has none', (say, kind) => expect(kindsOf(say)).toEqual([kind]));
-
-	it('decide alone in a lesson that has one', () => {
-		expect(kindsOf('It is still starting.', 'Have a coffee.\n    waiting: true')).toEqual([undefined, 'waiting']);
+	it('decide its kind, whatever it says', () => {
+		expect(kindsOf('It is still starting.', 'Run `docker service rm web`.')).toEqual([undefined, undefined]);
+		expect(kindsOf('Have a coffee.\n    waiting: true')).toEqual(['waiting']);
 	});
 
 	it.each([

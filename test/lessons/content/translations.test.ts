@@ -281,10 +281,8 @@ describe('shared advice', () => {
 		]);
 	});
 
-	it.each([
-		['its key', 'en: Soon {service}.\n  zh-CN: 好。\n  waiting: true'],
-		["the original's wording, if the lesson has no keys", 'en: The {service} is still starting.\n  zh-CN: 好。']
-	])('asks for patience in each language, because of %s', (_, entry) => {
+	it('asks for patience in each language', () => {
+		const entry = 'en: Soon {service}.\n  zh-CN: 好。\n  waiting: true';
 		expect(reasons({ 'advice.yaml': `missing:\n  ${entry}` })).toMatchObject([
 			{ kind: 'waiting' },
 			{ kind: 'waiting' }

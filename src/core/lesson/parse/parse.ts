@@ -17,7 +17,6 @@ import { diagramsOf, type DiagramName, type Lesson } from '../lesson-types.ts';
 import { readLinks } from './links.ts';
 import { Mistakes } from './mistakes.ts';
 import { splitParts, type Part } from './split-markdown.ts';
-import { withNoteKinds } from './unmarked-notes.ts';
 import { CUT_SHORT, NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import type { AdviceResolver } from './yaml-fences.ts';
 
@@ -75,7 +74,7 @@ export function parseLesson(
 	found?: LessonError[]
 ): Lesson {
 	const mistakes = new Mistakes(file, found);
-	return withNoteKinds(buildLesson(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary));
+	return buildLesson(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary);
 }
 
 const isRepository = (name: unknown): name is string =>

@@ -6,7 +6,6 @@ import { unknownWord, type LessonError } from '../lesson-error.ts';
 import type { Lesson } from '../lesson-types.ts';
 import { Mistakes } from '../parse/mistakes.ts';
 import { buildLesson, splitLesson, type LessonDefaults } from '../parse/parse.ts';
-import { withNoteKinds } from '../parse/unmarked-notes.ts';
 import { merge } from './merge.ts';
 
 const KEYS: readonly string[] = ['original', 'title', 'summary'];
@@ -62,10 +61,8 @@ export function parseTranslation(
 			splitFrontMatter(text, file).lineOf('original'),
 			`${name} is a translation, too. Name the file that has the commands.`
 		);
-	const buildOriginal = (): Lesson =>
-		buildLesson(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	// Parse the original first, so that its errors are reported with its own file and line numbers.
-	const checked = original.isChecked ? undefined : buildOriginal();
+	if (!original.isChecked) buildLesson(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	const own = splitLesson(text, mistakes);
 	for (const key of Object.keys(own.front).filter((one) => !KEYS.includes(one)))
 		mistakes.report(
@@ -75,6 +72,5 @@ export function parseTranslation(
 	const { parts, misfits } = merge(theirs.parts, own.parts, name);
 	const front = { ...theirs.front, title: own.front['title'], summary: own.front['summary'] };
 	const lesson = buildLesson({ ...own, front, parts }, id, language, mistakes, defaults, glossary);
-	withNoteKinds(lesson, () => checked ?? buildOriginal());
 	return misfits.length > 0 ? { ...lesson, misfits } : lesson;
 }
