@@ -17,7 +17,8 @@ const STATEMENTS: [string, ...string[]][] = [
 		"ran('docker stack up -dca.yaml') && printed('docker stack deploy', 'Creating service')",
 		"!ran('docker stack deploy !--prune') && !ran('docker stack deploy --quiet') && ran('docker stack deploy !-q')",
 		"programs.exists(p, p.name == 'docker stack deploy' && p.args == ['shop', '-dca.yaml', '--prune=true'])",
-		"programs.exists(p, p.name == 'docker stack up' && printed(p, 'Creating') && !printed(p, 'Removing'))"
+		"programs.exists(p, p.name == 'docker stack deploy' && printed(p, 'Creating') && !printed(p, 'Removing'))",
+		"!programs.exists(p, p.name == 'docker stack up')"
 	],
 	['docker stack down shop', "ran('docker stack rm shop') && ran('docker stack remove') && !ran('docker stack ls')"],
 	[

@@ -6,7 +6,6 @@ import { looksBack, withEarlierSteps } from './earlier-steps.ts';
 import type { Observation } from '../explain/observation.ts';
 import type { Check, NoteKind } from '../lesson-types.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
-import { programsFor } from '../snapshot/spellings.ts';
 
 interface Compiled {
 	program: CompiledExpression;
@@ -59,10 +58,9 @@ function valueOf(expression: string, now: Snapshot, before: Snapshot, onWait: Ex
 	const last = known.get(expression);
 	if (last?.read.every(({ name, was }) => field(name) === was)) return last.value;
 	const names = new Set<string>();
-	let programs: Snapshot['programs'] | undefined;
 	const get = (_: Fields, name: string): unknown => {
 		names.add(name);
-		return name === 'programs' ? (programs ??= programsFor(expression, now.programs)) : field(name);
+		return field(name);
 	};
 	const value = program(new Proxy({}, { get }));
 	known.set(expression, { value, read: [...names].map((name) => ({ name, was: field(name) })) });

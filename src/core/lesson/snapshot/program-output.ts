@@ -7,10 +7,6 @@ export function saveOutput(program: ProgramFacts, output: string): void {
 	outputs.set(program, output);
 }
 
-export function copyOutput(from: ProgramFacts, to: ProgramFacts): void {
-	if (outputs.has(from)) outputs.set(to, outputs.get(from)!);
-}
-
 /**
  * Returns true if a line of the program's output contains the text, or if the output is unknown. In the text, `*` is a
  * wildcard and `|` separates alternatives.

@@ -1,12 +1,8 @@
 // The other ways to write a docker command that has run. They're kept out of `ProgramFacts`, so that `args` stays as typed.
 import type { GivenFlag, ParsedCommand } from '../../docker/parsed-command.ts';
-import { STRING_LITERAL } from '../expressions/limits.ts';
-import { copyOutput } from './program-output.ts';
 import { dockerCommand, type ProgramFacts } from './programs.ts';
 
 export interface Spellings {
-	/** The name that the program had before its alias was resolved, such as `docker stack up`. */
-	typedName: string;
 	/** All names of the command. */
 	names: readonly string[];
 	/** Every word that its flags have in some spelling, such as `-c`, `--compose-file`, `a.yaml` and `-ca.yaml`. */
@@ -34,7 +30,6 @@ export function applyParsedCommand(program: ProgramFacts, parsed: ParsedCommand,
 	// The `--help` in `docker run nginx --help` is named as help, as it always has been.
 	if (typedName !== 'docker help') program.name = names[0]!;
 	spellings.set(program, {
-		typedName,
 		names: [...new Set([typedName, ...names, ...parsed.paths.map((path) => `docker ${path}`)])],
 		words: [...parsed.pluginFlags, ...parsed.flags].flatMap(wordsOf),
 		operands: parsed.args,
@@ -48,27 +43,4 @@ function wordsOf({ names, isSwitch, values }: GivenFlag): string[] {
 	if (isSwitch) return values[0] === 'true' ? [...names, ...joined] : joined;
 	const short = names.filter((name) => !name.startsWith('--'));
 	return [...names, ...values, ...joined, ...short.flatMap((name) => values.map((value) => name + value))];
-}
-
-const LITERALS = new RegExp(STRING_LITERAL.source, 'g');
-
-/**
- * Returns the programs as an expression sees them. An expression that asks for an alias, as in
- * `p.name == 'docker stack up'`, gets the name that was typed.
- */
-export function programsFor(expression: string, programs: ProgramFacts[]): ProgramFacts[] {
-	const isAskedFor = (program: ProgramFacts): boolean => {
-		const typedName = spellings.get(program)?.typedName ?? program.name;
-		if (typedName === program.name) return false;
-		return (expression.match(LITERALS) ?? []).some((text) => text.split(/\W/).includes(typedName.split(' ').at(-1)!));
-	};
-	if (!programs.some(isAskedFor)) return programs;
-	return programs.map((program) => {
-		if (!isAskedFor(program)) return program;
-		const own = spellings.get(program)!;
-		const asTyped = { ...program, name: own.typedName };
-		spellings.set(asTyped, own);
-		copyOutput(program, asTyped);
-		return asTyped;
-	});
 }
