@@ -30,10 +30,3 @@ export function otherEditions(lesson: Lesson): ArchivedEdition[] {
 	const others = all.filter(({ name }) => name !== editionName(lesson));
 	return others.length < all.length ? others : [];
 }
-
-/** Sets `formerNetwork` if an earlier edition of the lesson used a different subnet. */
-export function withFormerNetwork(lesson: Lesson): Lesson {
-	const networks = otherEditions(lesson).map(({ edition }) => edition.cluster.network);
-	const formerNetwork = networks.find((network) => network !== lesson.cluster.network);
-	return formerNetwork ? { ...lesson, formerNetwork } : lesson;
-}

@@ -15,7 +15,7 @@ import {
 	type Translated
 } from '../core/locale/languages.ts';
 import { cheatSheet } from './cheat-sheet/cheat-sheet.ts';
-import { otherEditions, withFormerNetwork } from './editions.ts';
+import { otherEditions } from './editions.ts';
 import { checkLinks } from './essay/check-links.ts';
 import { essayPageName } from './essay/page-name.ts';
 import { readText, type LessonFile } from './find-lessons.ts';
@@ -125,7 +125,7 @@ export function withIndex(page: string, index: SiteIndex): string {
 
 /** Strips the data that only tests and the build need from a lesson, before it's sent to browsers. */
 const forPage = (lesson: Lesson): Lesson => ({
-	...withFormerNetwork(lesson),
+	...lesson,
 	steps: lesson.steps.map((step) => ({
 		...step,
 		blocks: step.blocks.map((block) => ('early' in block ? { ...block, early: undefined } : block)),

@@ -3,7 +3,6 @@ import { RECORDINGS } from '../work/saving/lazy.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 import { reportActivity } from '../ui/dom/user-activity.ts';
-import { AddressTranslator } from './address-translator.ts';
 
 export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const session = (): Session => {
@@ -21,13 +20,6 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 			);
 		}
 		return wanted;
-	};
-	let moved: { initial: Session['initial']; addresses: AddressTranslator } | undefined;
-	const addresses = (): AddressTranslator => {
-		const { initial, shape } = session();
-		if (!moved || moved.initial !== initial)
-			moved = { initial, addresses: new AddressTranslator(shape, initial?.lesson) };
-		return moved.addresses;
 	};
 	/** True if the page only opens a cluster on request: on the home page, and while it's asking who's there. */
 	const isWaiting = (): boolean => app.router.route.page === 'home' || app.visit.held !== undefined;
@@ -59,20 +51,13 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const shown = () => app.lessonNav.watch ?? session();
 	window.swarmlab = {
 		ready,
-		run: (command, options) =>
-			inWorld(async () => {
-				const own = addresses();
-				const translated = own.command(command);
-				const result = await session().run(machine(options?.node), translated);
-				if (translated === command) return result;
-				return { ...result, stdout: own.output(result.stdout), stderr: own.output(result.stderr) };
-			}),
+		run: (command, options) => inWorld(() => session().run(machine(options?.node), command)),
 		type: (text, options) =>
 			inWorld(async () => {
 				const name = machine(options?.node);
 				session().terminals.show(name);
 				await tick();
-				session().terminals.screens.type(name, addresses().keys(name, text));
+				session().terminals.screens.type(name, text);
 			}),
 		screen: (node) =>
 			isWaiting() || opening

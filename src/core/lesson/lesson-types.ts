@@ -301,11 +301,6 @@ export interface Lesson {
 	project?: Pick<Incident, 'variants' | 'written'>;
 	/** True for an essay: a standalone page with figures that isn't part of the course. */
 	isEssay?: true;
-	/**
-	 * The IP prefix that the lesson's machines used in earlier versions. Set by the site build, for
-	 * app/api/address-translator.ts.
-	 */
-	formerNetwork?: string;
 	/** Set by the site build, if it knows its repository. `editUrl` is missing if that doesn't have the lesson's file. */
 	repository?: { url: string; editUrl?: string };
 	misfits?: TranslationMismatch[];

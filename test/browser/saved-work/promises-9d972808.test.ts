@@ -72,11 +72,11 @@ it.each(Object.values(LINKS.languages))('the anchors and figures in *%s are ther
 	}
 });
 
-it('a post can use the addresses of this release and those of 0.3.0', async () => {
-	mkdirSync(join(folder, 'moved'));
+it("a post can use the addresses of a lesson's machines", async () => {
+	mkdirSync(join(folder, 'addresses'));
 	const post = `<script src="${site.origin}/embed.js"></script><swarm-lab lesson="first-swarm"></swarm-lab>`;
-	writeFileSync(join(folder, 'moved/index.html'), post);
-	const page = await visit(await serve('moved'));
+	writeFileSync(join(folder, 'addresses/index.html'), post);
+	const page = await visit(await serve('addresses'));
 	const run = (node: string, line: string): Promise<string> =>
 		page
 			.locator('swarm-lab')
@@ -85,10 +85,9 @@ it('a post can use the addresses of this release and those of 0.3.0', async () =
 					(await lab.run(call.line, { node: call.node })).stdout,
 				{ node, line }
 			);
-	const [, token] = /--token (\S+) 10\.0\.0\.1:2377/.exec(
-		await run('mgr1', 'docker swarm init --advertise-addr 10.0.0.1')
+	const [, token] = /--token (\S+) 192\.168\.1\.1:2377/.exec(
+		await run('mgr1', 'docker swarm init --advertise-addr 192.168.1.1')
 	)!;
-	expect(await run('wrk1', `docker swarm join --token ${token!} 10.0.0.1:2377`)).toContain('joined a swarm');
 	expect(await run('wrk2', `docker swarm join --token ${token!} 192.168.1.1:2377`)).toContain('joined a swarm');
 });
 

@@ -171,7 +171,8 @@ describe('waiting', () => {
 
 describe('the first finding', () => {
 	const create = 'docker service create -d --name web nginx';
-	const bare = (commands: string[], that: string): string => step('one', commands, that).replace(/else:\n(?: .*\n)+/, '');
+	const bare = (commands: string[], that: string): string =>
+		step('one', commands, that).replace(/else:\n(?: .*\n)+/, '');
 	function learnerAfter(own: Lesson, ...lines: string[]): CuriousLearner {
 		const play = TerminalPlay.at(own, own.steps.length - 1);
 		play.type(lines.map((text) => ({ type: 'command', node: 'mgr1', text })));

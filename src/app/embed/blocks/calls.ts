@@ -1,7 +1,6 @@
 // Handles the host page's calls that play code blocks: `block` (from a live post) and `play` (from `<swarm-lab for>`).
 import type { PlayedAction } from '../../../post/play/play-action.ts';
 import type { ActionResult, PostAction } from '../../../post/post-types.ts';
-import { AddressTranslator } from '../../api/address-translator.ts';
 import type { Notice } from '../../state/notices.svelte.ts';
 import type { EmbedState, Lab } from '../embed-state.svelte.ts';
 import { actionsIn } from './actions-in.ts';
@@ -26,12 +25,8 @@ export function playBlock(app: EmbedState, lab: Lab, call: Record<string, unknow
 }
 
 export async function playCode(app: EmbedState, lab: Lab, code: string): Promise<void> {
-	const { shape, initial, machines, terminals } = lab.session;
-	const addresses = new AddressTranslator(shape, initial?.lesson);
-	const actions = actionsIn(code, machines, terminals.shown).map((action) => ({
-		...action,
-		text: addresses.command(action.text)
-	}));
+	const { machines, terminals } = lab.session;
+	const actions = actionsIn(code, machines, terminals.shown);
 	if (actions.length === 0) return app.notices.show(PANEL_TEXTS[app.settings.language].noCommands);
 	try {
 		await playerOf(app, lab).play({ actions, setup: [], isHurried: true });
