@@ -3,7 +3,7 @@ import { nearMiss } from '../core/lesson/script/near-miss.ts';
 import {
 	ignoredComment,
 	readScript,
-	WERE_COMMENTS,
+	AMBIGUOUS_DIRECTIVES,
 	type ScriptLine,
 	type Statement
 } from '../core/lesson/script/read-script.ts';
@@ -43,7 +43,7 @@ export function parseScript(text: string): ScriptStep[] {
 	const steps = readScript(lines, (i) => i + 1).flatMap((one): ScriptStep[] => {
 		const { line, source } = one;
 		const hasDiff = one.type === 'change' && one.diff.length > 0;
-		const mayBeComment = !hasDiff && WERE_COMMENTS.some((name) => source.startsWith(`# ${name}`));
+		const mayBeComment = !hasDiff && AMBIGUOUS_DIRECTIVES.some((name) => source.startsWith(`# ${name}`));
 		const step = stepOf(one);
 		return step ? [{ ...step, line, source, mayBeComment }] : [];
 	});

@@ -1,6 +1,5 @@
-// Keeps expressions written for Swarmlab 0.1.0 working. In that version, `requests`, `commands`, `classic.placed` and
-// `classic.refused` covered the whole lesson, and goals compared them with `before`. Now they only cover the current
-// step. If an expression reads such a list from `before`, it gets the old behaviour.
+// `requests`, `commands`, `classic.placed` and `classic.refused` only cover the current step. If an expression also reads
+// such a list from `before`, the list covers the whole lesson, so that the two can be compared.
 import type { ClusterView } from '../../view/cluster.ts';
 import type { Evidence } from '../snapshot/evidence.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';
@@ -15,12 +14,12 @@ export function snapshotAtStart(view: ClusterView, evidence: Evidence): Snapshot
 /** Matches a field of `before`, such as `before.requests`, `before['requests']` or `before.classic.placed`. */
 const FIELD_OF_BEFORE = /\bbefore\W{1,3}(\w+)(?:(?:['"]\])?(?:\.|\[['"])(\w+))?/g;
 
-/** Returns true if the expression reads `requests`, `commands` or `classic` from `before`, as lessons for 0.1.0 do. */
+/** Returns true if the expression reads `requests`, `commands` or `classic` from `before`. */
 export const looksBack = (expression: string): boolean =>
 	[...expression.matchAll(FIELD_OF_BEFORE)].some(([, name]) => ['requests', 'commands', 'classic'].includes(name!));
 
 /**
- * Returns the snapshot's lists for a 0.1.0-style expression. Each list that the expression reads from `before` also
+ * Returns the snapshot's lists as an expression sees them. Each list that the expression reads from `before` also
  * includes the entries from earlier steps.
  */
 export function withEarlierSteps(expression: string, now: Snapshot, before: Snapshot): Partial<Snapshot> {

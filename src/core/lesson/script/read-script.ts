@@ -16,11 +16,8 @@ import { nearMiss } from './near-miss.ts';
 export const DIRECTIVES = ['fault', 'wait', 'until', 'reboot', 'change', 'create'];
 /** Directives that are only allowed in script files. Their arguments are parsed in cli/script.ts. */
 const SETTINGS = ['cluster', 'machines', 'classic', 'tty', 'interrupt', 'keys', 'since'];
-/**
- * Directives that script files treated as comments up to Swarmlab 0.4.0. For compatibility, comments that start with
- * these words must not cause errors.
- */
-export const WERE_COMMENTS = ['until', 'reboot', 'change', 'create'];
+/** Directives that an ordinary comment can begin with, as in `# create the service`. In script files, their errors are only warnings. */
+export const AMBIGUOUS_DIRECTIVES = ['until', 'reboot', 'change', 'create'];
 
 /** Default timeout of `# until`, used when the line has no `within`. */
 const UNTIL_MS = 180_000;
@@ -103,7 +100,7 @@ function readComment(source: string): Content[] {
 			readDirective(name, words)
 		];
 	if (isDirective && space) return [readDirective(name, words)];
-	if (isDirective && !WERE_COMMENTS.includes(name))
+	if (isDirective && !AMBIGUOUS_DIRECTIVES.includes(name))
 		return [
 			{ type: 'warning', text: `write a space after the #: \`# ${source.slice(1)}\`` },
 			readDirective(name, words)
