@@ -16,7 +16,7 @@ function listed(config: string): { file: string; projectName: string }[] {
 	return JSON.parse(json) as ReturnType<typeof listed>;
 }
 
-test('`.ci/run` runs every test file exactly once', () => {
+test('`.ci/run` loads every test file exactly once', () => {
 	const suites = Object.values(SUITES).filter(({ isOnlyInFull }) => !isOnlyInFull);
 	const commands = [...Object.values(QUICK_PROJECTS), ...suites.flatMap(({ vitest = [] }) => vitest)].join(' ');
 	const projects = [...commands.matchAll(/--project[ =](\S+)/g)].map(([, name]) => name);

@@ -1,4 +1,5 @@
-// Every mark about something that has happened gets its end here, so that no diagram has timeouts of its own.
+// The shared rule for when a mark about a past event gets a date, and when it ends. Some diagrams also have timeouts of
+// their own, such as how long Replicas keeps a stopped task, and Raft a delivered message.
 import type { ClusterView } from './cluster.ts';
 
 /** When the event behind a mark happened. */

@@ -39,7 +39,7 @@ export const isAnswered = ({ failure }: Extract<SeenEvent, { type: 'visit' }>): 
 	!failure || failure.why === 'content';
 
 export class InvariantWatch {
-	/** True to only doubt a site if a service in its condition has changed, as Swarmlab did up to 1.21.0. */
+	/** True to only doubt a site if a service in its condition has changed. Grading sets it for other versions' attempts. */
 	onlyNamedServices = false;
 	private readonly sites = new Map<string, SiteRecord>();
 	/** One invariant for each site. Sites are watched in all steps, so that an earlier answer counts. */

@@ -27,7 +27,7 @@ export function applyParsedCommand(program: ProgramFacts, parsed: ParsedCommand,
 		return;
 	}
 	const names = parsed.paths.map((path) => dockerCommand(path.split(' ')).name);
-	// The `--help` in `docker run nginx --help` is named as help, as it always has been.
+	// `docker run nginx --help` keeps the name `docker help`, although Docker passes that option to the container.
 	if (typedName !== 'docker help') program.name = names[0]!;
 	spellings.set(program, {
 		names: [...new Set([typedName, ...names, ...parsed.paths.map((path) => `docker ${path}`)])],
