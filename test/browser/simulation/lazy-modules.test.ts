@@ -44,6 +44,7 @@ describe("the worker's lazy modules", () => {
 				'all-programs',
 				'catalog',
 				'containers',
+				'docker-syntax',
 				'explain-goal',
 				'file-names',
 				'file-watch',

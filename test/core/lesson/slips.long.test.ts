@@ -211,6 +211,20 @@ const CASES: [string, Task, string[], string, string[]][] = [
 		['docker service rm web']
 	],
 	[
+		'a rarer option after the image',
+		WEB,
+		['docker service create -d --name web -p 8080:80 nginx --user nobody'],
+		'`--user` after the image',
+		['docker service rm web']
+	],
+	[
+		"an option after the container's command",
+		WEB,
+		['docker service create -d --name web -p 8080:80 nginx sleep 1d --stop-grace-period=1s'],
+		'`--stop-grace-period` after the image',
+		['docker service rm web']
+	],
+	[
 		'an option after the image of a container',
 		RUN,
 		['docker run -d --name site nginx -p 8080:80'],
@@ -335,6 +349,8 @@ describe('slips in a lesson without notes', () => {
 			[`wrk1$ ${CREATE}`]
 		],
 		["a program's own option", { ...WEB, cards: [`${CREATE} --name x`] }, [`${CREATE} --name y`]],
+		['an option that many programs have', WEB, [`${CREATE} mysql --user root`]],
+		["an option that only resembles Docker's", WEB, [`${CREATE} --log-level=debug`]],
 		[
 			'a failure after the command has worked',
 			{ ...WEB, that: 'services.web.desired == 2' },

@@ -1,15 +1,24 @@
 // Slips in how a command was written.
+import { COMMANDS } from '../../../redaction/docker-syntax.ts';
 import type { Slip } from '../slip.ts';
 import { cardsOfLesson, mentions, repositoryOf, solutionPrograms, valuesOf } from './cards.ts';
 import { cardsNamed, flagOf, isCard, isUnderWay, operandsOf, successesOf, type Work } from './work.ts';
 
 const CREATE = 'docker service create';
-const LONG_OPTION = new RegExp(
-	'^--(?:name|replicas|publish|constraint|network|net|mode|mount|volume|env|env-file|secret|config|label|hostname|rm|' +
-		'detach|restart|with-registry-auth|endpoint-mode|placement-pref|' +
-		'(?:log|restart|update|rollback|limit|reserve|health|replicas)-[a-z-]+)$'
+/** The long options of both commands, because learners also use one's options with the other. */
+const LONG_OPTIONS = new Set(
+	['service create', 'run'].flatMap((path) => COMMANDS.get(path)!.flags.map(({ name }) => `--${name}`))
 );
+/** Docker's long options that many programs have, too, as in `mysql --user root`. */
+const SHARED_OPTION = /^--(?:user|group|host|ip|dns|quiet|interactive|tty|init|link|pid|memory|device|platform|pull)$/;
+/** The short options that learners use most. Others, as in `postgres -c`, are more likely meant for the image. */
 const SHORT_OPTION = /^-(?:[dpev]|it|p\d.*)$/;
+
+/** Returns true if a word after an image looks meant for Docker. Only the first word can't follow a program's name. */
+function isDockerOption(word: string, isFirst: boolean): boolean {
+	if (!LONG_OPTIONS.has(word)) return isFirst && SHORT_OPTION.test(word);
+	return word !== '--help' && (isFirst || !SHARED_OPTION.test(word));
+}
 
 /** Returns the option of Docker's own among the words after an image, unless the lesson puts it there, too. */
 function misplacedOption({ lesson }: Work, image: string, words: readonly string[]): string | undefined {
@@ -17,10 +26,9 @@ function misplacedOption({ lesson }: Work, image: string, words: readonly string
 		const at = args.findLastIndex((word) => repositoryOf(word) === repositoryOf(image));
 		return at < 0 ? [] : args.slice(at + 1).map((word) => word.split('=')[0]);
 	});
-	// A short option after a program's name, as in `nc -p 80`, belongs to that program.
 	return words
 		.map((word) => word.split('=')[0]!)
-		.find((word, i) => (LONG_OPTION.test(word) || (i === 0 && SHORT_OPTION.test(word))) && !intended.includes(word));
+		.find((word, i) => isDockerOption(word, i === 0) && !intended.includes(word));
 }
 
 export function optionAfterServiceImage(work: Work): Slip | undefined {
