@@ -38,7 +38,7 @@ const CORE = {
 	lesson: ['redaction', 'locale', 'sim', 'formats', 'shell', 'linux', 'world', 'api', 'view', 'era', 'docker'],
 	grading: ['sim', 'formats', 'world', 'lesson'],
 	cleaning: ['sim', 'formats', 'shell', 'view', 'world', 'redaction', 'lesson', 'grading'],
-	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'lesson']
+	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'redaction', 'lesson']
 };
 const coreRules = Object.entries(CORE).map(([folder, allowed]) => ({
 	name: `core/${folder} imports only ${['trace-events', ...allowed].join(', ')}`,

@@ -1,6 +1,6 @@
 import type { Steps } from './checks/swarm-copy.ts';
 import { runTests, createRedactor, initialProgress, type StartThreads } from './run-tests.ts';
-import type { Redactor } from './redaction/redactor.ts';
+import type { ReportRedactor } from './report-redactor.ts';
 import { sourcesOf, withSources, type DrillInput, type Source } from './input.ts';
 import { findPatches, type PatchTrial } from './patches/trials.ts';
 import type { Progress, Report } from './report.ts';
@@ -32,7 +32,7 @@ export function* drill(request: DrillInput, threads?: StartThreads): Generator<P
 function* testAndPatch(
 	request: DrillInput,
 	progress: Progress,
-	redactor: Redactor,
+	redactor: ReportRedactor,
 	threads?: StartThreads
 ): Steps<void> {
 	const { report } = progress;

@@ -1,7 +1,7 @@
 import { eraOf } from '../era/eras.ts';
 import { deploy } from './setup/attempts.ts';
 import type { Steps } from './checks/swarm-copy.ts';
-import { Redactor } from './redaction/redactor.ts';
+import { ReportRedactor } from './report-redactor.ts';
 import { whyAccepted } from './stack/hints.ts';
 import { CannotDrill, sourcesOf, type DrillInput, type Source } from './input.ts';
 import { unmetConditions } from './patches/conditions.ts';
@@ -46,8 +46,8 @@ export const initialProgress = ({ swarm: { era } }: DrillInput): Progress => ({
 	total: 1
 });
 
-export const createRedactor = (request: DrillInput): Redactor =>
-	new Redactor(
+export const createRedactor = (request: DrillInput): ReportRedactor =>
+	new ReportRedactor(
 		sourcesOf(request)
 			.map(({ text }) => text)
 			.join('\n')
@@ -61,7 +61,7 @@ export const createRedactor = (request: DrillInput): Redactor =>
 export function* runTests(
 	request: DrillInput,
 	progress: Progress,
-	redactor: Redactor,
+	redactor: ReportRedactor,
 	threads?: StartThreads
 ): Steps<DeployedStack | undefined> {
 	const { report } = progress;

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/output/describe.ts';
-import { userValuesIn } from '../../../src/core/drill/redaction/user-values.ts';
+import { userValuesIn } from '../../../src/core/drill/user-values.ts';
 import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
 import { reportText } from '../../../src/core/drill/output/terminal-report.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
@@ -78,6 +78,7 @@ test.for<[string, Record<string, string>, string]>([
 	[USES[0]!, { '.env': 'V=hunter2' }, 'redis-cli -a ${V} ping'],
 	[USES[0]!, { '.env': 'V=42' }, 'redis-cli -a ${V} ping'],
 	[ENV_FILE, { './f': 'V=!a b#' }, '“${V}”'],
+	[stack(`${failing('printf %s "$$V" | base64')}, env_file: ./f`), { './f': 'V=hunter222' }, '“${V}”'],
 	[SECRET, { './f': 'hunter2\n' }, '“${key}”'],
 	[stack(`${failing('echo no 10.0.0.1 now')}, env_file: ./f`), { './f': 'A=10\nB=\nC=ow' }, '“no 10.0.0.1 now”']
 ])('replaces a value with its source, and keeps the rest of the text: %j with %j', ([text, files, said]) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Redactor } from '../../../src/core/drill/redaction/redactor.ts';
+import { SourceRedactor } from '../../../src/core/redaction/source-redactor.ts';
 import { servicesOf, type Service } from '../../../src/core/drill/stack/services.ts';
 import { readStackFile } from '../../../src/core/drill/stack/stack-file.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
@@ -11,7 +11,7 @@ const SOCKET = 'volumes: ["/var/run/docker.sock:/var/run/docker.sock"]';
 
 function serviceOf(written: string): Service {
 	const order = orderOf(`services:\n  ${written}\n`);
-	const { file } = readStackFile(order, eraOf(order.swarm.era), new Redactor(order.text));
+	const { file } = readStackFile(order, eraOf(order.swarm.era), new SourceRedactor(order.text));
 	return servicesOf(file!, () => undefined)[0]!;
 }
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/output/describe.ts';
 import { variablesIn } from '../../../src/core/drill/checks/attach-assumptions.ts';
-import { Redactor } from '../../../src/core/drill/redaction/redactor.ts';
+import { SourceRedactor } from '../../../src/core/redaction/source-redactor.ts';
 import { placeOfLine } from '../../../src/core/drill/output/lines.ts';
 import type { DrillInput } from '../../../src/core/drill/input.ts';
 import { readStackFile } from '../../../src/core/drill/stack/stack-file.ts';
@@ -13,7 +13,7 @@ import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';
 import { orderOf } from './drilled.ts';
 
 const read = (text: string, more: Partial<DrillInput> = {}): ReturnType<typeof readStackFile> =>
-	readStackFile(orderOf(text, more), eraOf(DEFAULT_ERA), new Redactor(text));
+	readStackFile(orderOf(text, more), eraOf(DEFAULT_ERA), new SourceRedactor(text));
 const beside = (files: Record<string, string>): Partial<DrillInput> => ({ read: (path) => files[path] });
 const APP = 'services:\n  app:\n    image: me/app\n';
 

@@ -4,8 +4,8 @@ import type { ClusterView } from '../../view/cluster.ts';
 import { rolloutView, type Rollout, type RolloutViewModel } from '../../view/rollout/rollout.ts';
 import { withoutStack } from '../../view/stacks.ts';
 import { World } from '../../world/world.ts';
-import { splitWords } from '../redaction/masks.ts';
-import { userValuesIn } from '../redaction/user-values.ts';
+import { splitWords } from '../../redaction/masks.ts';
+import { userValuesIn } from '../user-values.ts';
 import type { Run } from '../report.ts';
 
 type Redact = (text: string) => string;

@@ -10,7 +10,7 @@ import { HOME } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
 import { shellQuote } from '../../formats/shell-quote.ts';
 import type { DrillInput } from '../input.ts';
-import { USER_VALUES_PATH } from '../redaction/user-values.ts';
+import { USER_VALUES_PATH } from '../user-values.ts';
 import { placementOf } from './placement.ts';
 import { removeRefusedSysctls } from './refused-sysctls.ts';
 import { assumption, finding, type Assumption, type MessageParams, type DrillFinding } from '../report.ts';

@@ -13,7 +13,7 @@ import { blameLookalikes } from './blame-lookalikes.ts';
 import { changedValues, messagesAsDefaults } from './changed-values.ts';
 import { dockerfileHints } from './dockerfile-hints.ts';
 import { madeUpIn, withAssumptions } from '../assumptions.ts';
-import type { Redactor } from '../redaction/redactor.ts';
+import type { SourceRedactor } from '../../redaction/source-redactor.ts';
 import type { Hints } from './hints.ts';
 import { DRILL_LIMITS } from '../limits.ts';
 import { linesOf } from '../output/lines.ts';
@@ -49,7 +49,7 @@ export interface StackFile {
 	/** Hints by service name. The key '' holds the hints for the whole stack. */
 	hints: ReadonlyMap<string, Hints>;
 	/** Redacts the report. Every value read from outside the stack file must be registered here. */
-	redactor: Redactor;
+	redactor: SourceRedactor;
 	/** Contents of the files that the stack file refers to, keyed by their paths on the manager. */
 	files: Map<string, string>;
 	/** Paths of the entries in `files` whose content is made up. */
@@ -72,7 +72,7 @@ export interface StackFile {
 export function readStackFile(
 	request: DrillInput,
 	era: Era,
-	redactor: Redactor
+	redactor: SourceRedactor
 ): { file?: StackFile; findings: DrillFinding[] } {
 	const sources = sourcesOf(request);
 	if (sources.reduce((sum, { text }) => sum + text.length, 0) > DRILL_LIMITS.characters)
@@ -158,7 +158,7 @@ export const entriesOf = (value: Yaml | undefined): [string, YamlMap][] =>
 function filesOf(
 	parts: readonly ParsedSource[],
 	request: DrillInput,
-	redactor: Redactor
+	redactor: SourceRedactor
 ): Pick<StackFile, 'files' | 'madeUp' | 'assumptions'> {
 	const files = new Map<string, string>();
 	const madeUp = new Set<string>();

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { FAILSAFE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { changedRows } from '../../../../src/core/drill/output/excerpts.ts';
-import { Redactor } from '../../../../src/core/drill/redaction/redactor.ts';
+import { SourceRedactor } from '../../../../src/core/redaction/source-redactor.ts';
 import type { Source } from '../../../../src/core/drill/input.ts';
 import { changesOnly, checkedEdits } from '../../../../src/core/drill/patches/checked-edits.ts';
 import type { Edit } from '../../../../src/core/drill/patches/edits.ts';
@@ -15,7 +15,7 @@ const sourcesOf = (...texts: string[]): Source[] => texts.map((text) => ({ name:
 
 function fileOf([first, ...overrides]: Source[]): StackFile {
 	const order = orderOf(first!.text, { overrides });
-	return readStackFile(order, eraOf(order.swarm.era), new Redactor('')).file!;
+	return readStackFile(order, eraOf(order.swarm.era), new SourceRedactor('')).file!;
 }
 
 /** Lists each scalar with its key path. For an independent check, this uses a different YAML library from the code under test. */

@@ -4,7 +4,7 @@ import { hasKnownOutput } from './known-output.ts';
 import { hiddenIn, piecesOf, type Context, type Group, type Piece } from './line-pieces.ts';
 import { PictureRedactor } from '../../../../core/redaction/picture-redactor.ts';
 import type { Sources } from './sources.ts';
-import { ValueFinder } from './value-finder.ts';
+import { ValueFinder } from '../../../../core/redaction/value-finder.ts';
 
 /** Every value gets the same mask, so that its length stays hidden too. */
 export const MASK = '••••••';

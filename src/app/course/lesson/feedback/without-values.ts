@@ -5,7 +5,7 @@ import type { Recording } from '../../../../core/world/recording.ts';
 import { quote } from '../../../../languages/narration/problem-text.ts';
 import { MASK, Mask } from '../../../cluster/pictures/mask/mask.ts';
 import type { Sources } from '../../../cluster/pictures/mask/sources.ts';
-import { ValueFinder } from '../../../cluster/pictures/mask/value-finder.ts';
+import { ValueFinder } from '../../../../core/redaction/value-finder.ts';
 
 /** Matches what separates values in commands, files and addresses. */
 const SEPARATOR = /[\s\p{Cc}"'=:,;/&?()[\]{}]+/u;

@@ -1,40 +1,4 @@
 import { Masks, splitWords } from './masks.ts';
-import type { Assumption, Cause, DrillFinding, AssumptionKind, Report } from '../report.ts';
-
-const MAX_DETAIL_LENGTH = 240;
-
-/**
- * Findings and assumptions whose `name` needs no redaction, because it never contains one of the user's values. The
- * next list does the same for `detail`.
- */
-const SAFE_NAMES: readonly (Cause | AssumptionKind)[] = [
-	'variable',
-	'dotEnv',
-	'unreadEnvFile',
-	'readAsDefault',
-	'noVisitors',
-	'ignored',
-	'noCapability',
-	'proxyLags'
-];
-const SAFE_DETAILS: readonly (Cause | AssumptionKind)[] = [
-	'unknownHint',
-	'hintValue',
-	'dotEnv',
-	'readAsNumber',
-	'readAsDate',
-	'readAsOctal',
-	'readAsSyntax',
-	'variable',
-	'missing',
-	'volumeStays',
-	'folderStays',
-	'sameFiles',
-	'noNode',
-	'updateWaits'
-];
-/** Findings whose `detail` is a log line, which may need to be truncated. */
-const LOGGED: readonly (Cause | AssumptionKind)[] = ['refused', 'unhealthy', 'exits', 'noCapability', 'proxyError'];
 
 /** Matches an upstream host and port in a proxy's configuration. Addresses with credentials don't match. */
 const UPSTREAM =
@@ -46,10 +10,10 @@ const UPSTREAM =
 const UPSTREAM_ERROR = 'nginx: [emerg] host not found in upstream /etc/nginx/conf.d/default.conf';
 
 /**
- * Redacts from the report all values that the drill read from outside the stack file, whether or not they look like
- * secrets.
+ * Replaces every value that a stack file takes from a variable or another file with the name of that source, whether or
+ * not it looks like a secret.
  */
-export class Redactor {
+export class SourceRedactor {
 	/** Names of the variables and files whose values are redacted. */
 	readonly sources = new Set<string>();
 	/**
@@ -60,7 +24,6 @@ export class Redactor {
 	private readonly inDetails: Masks;
 	/** Words that aren't redacted on their own, even if they're part of a secret value. */
 	private readonly open: Set<string>;
-	private readonly cleaned = new WeakSet<DrillFinding | Assumption>();
 
 	constructor(private readonly stackText: string) {
 		this.open = new Set(splitWords(stackText));
@@ -109,28 +72,10 @@ export class Redactor {
 	}
 
 	/**
-	 * Redacts a report's new findings and assumptions in place. Recordings are left alone, because replays need the real
-	 * values.
-	 */
-	redactReport({ runs, fileFindings, assumptions }: Report): void {
-		const found = [...runs.flatMap(({ findings }) => findings), ...fileFindings];
-		for (const facts of [...found, ...found.flatMap(({ restsOn = [] }) => restsOn), ...assumptions]) {
-			if (this.cleaned.has(facts)) continue;
-			this.cleaned.add(facts);
-			const what = 'cause' in facts ? facts.cause : facts.guess;
-			if (!SAFE_NAMES.includes(what)) facts.name = this.redactName(facts.name);
-			if (!SAFE_DETAILS.includes(what)) facts.detail = this.redact(facts.detail);
-			// Truncate only after redacting, because a truncated value is harder to recognise.
-			if (LOGGED.includes(what) && facts.detail.length > MAX_DETAIL_LENGTH)
-				facts.detail = `${facts.detail.slice(0, MAX_DETAIL_LENGTH).trim()}…`;
-		}
-	}
-
-	/**
 	 * Redacts a name unless it appears in the stack file. For example, if the password is `postgres`, masking the image
 	 * name `postgres` would reveal it.
 	 */
-	private redactName(name: string): string {
+	protected redactName(name: string): string {
 		return this.stackText.includes(name) ? name : this.inNames.hide(name);
 	}
 

@@ -1,26 +1,16 @@
-import { escapeRegExp } from '../../../../core/formats/regex/escape.ts';
-import { isDistinctive, type Hidden } from '../../../../core/redaction/hidden.ts';
+import { escapeRegExp } from '../formats/regex/escape.ts';
+import { isDistinctive, type Hidden } from './hidden.ts';
+import { encodedForms, MAX_FORM_LENGTH, MIN_WORD_LENGTH } from './value-forms.ts';
 
-/** Longer values are only found by their words. */
-const MAX_LENGTH = 500;
-/** Shorter words of a value aren't searched for. */
-const MIN_WORD = 3;
-/** The bytes that Go and curl, `encodeURIComponent` and `encodeURI` escape. */
-const ESCAPED_IN_URLS = [/[^\w.~-]/g, /[^\w.~!*'()-]/g, /[^\w.~!*'()#$&+,/:;=?@-]/g];
 const CUT_WORD = /(?<![^\W_])[^\W_]{2,}(?=…)/g;
 
-/** Returns the forms in which a value can reappear: whole, escaped, encoded, or word by word. */
+/** Returns the forms in which a value can reappear. A long value is only found by its words. */
 function formsOf(value: string): string[] {
 	const words = value.split(/[^\p{L}\p{N}]+/u);
-	const parts = [...value.split(/\\n|[\n:=]/), ...words].filter((part) => part.trim().length >= MIN_WORD);
-	const bytes = String.fromCharCode(...new TextEncoder().encode(value.slice(0, MAX_LENGTH)));
-	const inUrls = ESCAPED_IN_URLS.map((escaped) =>
-		bytes.replace(escaped, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`)
-	);
-	const base64 = bytes.length >= MIN_WORD ? btoa(bytes).replaceAll('=', '') : '';
-	return [value, JSON.stringify(value).slice(1, -1), ...inUrls, base64, ...parts]
+	const parts = [...value.split(/\\n|[\n:=]/), ...words].filter((part) => part.trim().length >= MIN_WORD_LENGTH);
+	return [...encodedForms(value), ...parts]
 		.map((form) => form.trim())
-		.filter((form) => form !== '' && form.length <= MAX_LENGTH);
+		.filter((form) => form !== '' && form.length <= MAX_FORM_LENGTH);
 }
 
 /** Finds hidden values where they reappear in other texts. */
@@ -42,7 +32,7 @@ export class ValueFinder {
 			for (const form of formsOf(hidden.value).filter(isWanted))
 				if (form === hidden.value || !this.forms.has(form.toLowerCase())) this.forms.set(form.toLowerCase(), hidden);
 		const sources = [...this.forms.keys(), ...kept]
-			.filter((text) => text.length <= MAX_LENGTH)
+			.filter((text) => text.length <= MAX_FORM_LENGTH)
 			.sort((a, b) => b.length - a.length)
 			.map((text) => {
 				const literal = escapeRegExp(text);

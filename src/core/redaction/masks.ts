@@ -1,9 +1,9 @@
-import { goQuote } from '../../formats/go-quote.ts';
+import { goQuote } from '../formats/go-quote.ts';
+import { encodedForms, MIN_WORD_LENGTH } from './value-forms.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
 /** Minimum length for masking a value inside another word or number. Shorter values would match by chance. */
 const MIN_EMBEDDED_LENGTH = 4;
-const MIN_WORD_LENGTH = 3;
 /**
  * A word is masked if it shares this many consecutive characters with a value. This catches values that were truncated
  * or lost their quotes.
@@ -33,7 +33,7 @@ export class Masks {
 	 */
 	add(name: string, value: string, words = splitWords(value)): void {
 		for (const line of [value, ...value.split('\n')].map((text) => text.trim()))
-			for (const form of [line, goQuote(line).slice(1, -1)])
+			for (const form of [...encodedForms(line), goQuote(line).slice(1, -1)])
 				if (line.length > 1 && !this.wholes.has(form)) this.wholes.set(form, name);
 		for (const part of [...words, words.join(''), ...fragmentsOf(words.join(''))])
 			if (part.length >= MIN_WORD_LENGTH && !this.parts.has(part)) this.parts.set(part, name);

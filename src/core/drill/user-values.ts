@@ -1,4 +1,4 @@
-import type { Recording } from '../../world/recording.ts';
+import type { Recording } from '../world/recording.ts';
 
 /**
  * Path of a marker file that lists the user's variables and files whose values a test run contains. Writing it is a
