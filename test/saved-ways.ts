@@ -10,8 +10,6 @@ export const WAYS: Readonly<Record<string, (text: string) => Buffer>> = {
 	Notepad: (text) => Buffer.from(MARK + text.replaceAll('\n', '\r\n')),
 	'UTF-16 LE': (text) => Buffer.from(MARK + text.replaceAll('\n', '\r\n'), 'utf16le'),
 	'UTF-16 BE': (text) => swapped(MARK + text.replaceAll('\n', '\r\n')),
-	'UTF-16 LE without a mark': (text) => Buffer.from(text, 'utf16le'),
-	'UTF-16 BE without a mark': (text) => swapped(text),
 	'no final newline': (text) => Buffer.from(text.trimEnd()),
 	'blank lines at the end': (text) => Buffer.from(`${text}\n  \n\n`),
 	'a blank at the end of each line': (text) => Buffer.from(text.replaceAll('\n', ' \n'))

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../common/decode-text.ts';
 import { InputError } from '../site/input-error.ts';
 
 const MAX_MEGABYTES = 50;

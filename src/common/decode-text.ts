@@ -1,48 +1,77 @@
-import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
+// Decodes people's files by the Encoding Standard: as UTF-8, unless a byte order mark or the user names another encoding.
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { LessonError } from '../core/lesson/lesson-error.ts';
 
-const WESTERN = 'windows-1252';
+const LINE_END = /(?<!\r)\r+\n|\r/g;
 
-/** Thrown for a binary file, such as an image or an executable. */
-export class NotTextError extends Error {
-	override name = 'NotTextError';
+/** Thrown for a file that isn't text in the expected encoding. */
+export class EncodingError extends Error {
+	override name = 'EncodingError';
+	readonly line: number;
+	/** True if the file has a NUL character, which text files don't. */
+	readonly isBinary: boolean;
+
+	/** @param text the file's text, with U+FFFD for each invalid byte */
+	constructor(text: string) {
+		const isBinary = text.includes('\0');
+		super(
+			isBinary
+				? "this isn't a text file, or it's UTF-16 without a byte order mark. Save the file as UTF-8."
+				: "this line contains characters that aren't UTF-8. Save the file as UTF-8."
+		);
+		this.isBinary = isBinary;
+		this.line = text
+			.replace(LINE_END, '\n')
+			.split(/[\0\ufffd]/, 1)[0]!
+			.split('\n').length;
+	}
+}
+
+interface DecodeOptions {
+	/** The encoding of a file without a byte order mark. */
+	encoding?: string | undefined;
+	/** Ignores what an interrupted write leaves at the end: half a character, or zeros. */
+	mayBeCut?: boolean;
 }
 
 /**
- * Decodes a text file, detecting its encoding and normalising line endings to \n.
- * @param encodings legacy encodings to try if the file isn't Unicode, most likely first
- * @throws NotTextError
+ * Decodes a text file, preserving its byte order mark and line endings.
+ * @throws EncodingError
  */
-export function decodeText(bytes: Uint8Array, encodings: readonly string[]): string {
-	const text = decoded(bytes, encodings);
-	// Treat the file as binary if it has control characters that don't occur in text or terminal output.
-	if (/[\0-\x06\x0e-\x19]/.test(text)) throw new NotTextError();
+export function decodeVerbatim(
+	bytes: Uint8Array,
+	{ encoding = 'utf-8', mayBeCut = false }: DecodeOptions = {}
+): string {
+	const decoder = new TextDecoder(getBOMEncoding(bytes) ?? encoding, { fatal: true, ignoreBOM: true });
+	let text: string;
+	try {
+		text = decoder.decode(bytes, { stream: mayBeCut });
+	} catch {
+		throw new EncodingError(legacyHookDecode(bytes));
+	}
+	if (mayBeCut) text = text.replace(/(?<!\0)\0+$/, '');
+	if (text.includes('\0')) throw new EncodingError(text);
 	return text;
 }
 
-function decoded(bytes: Uint8Array, encodings: readonly string[]): string {
+/**
+ * Decodes a text file, without its byte order mark, and with \n as its line ending.
+ * @throws EncodingError
+ */
+export const decodeTextFile = (bytes: Uint8Array, options?: DecodeOptions): string =>
+	decodeVerbatim(bytes, options)
+		.replace(/^\ufeff/, '')
+		.replace(LINE_END, '\n');
+
+/**
+ * Decodes one of a lesson's files.
+ * @param shown the file's path in error messages
+ * @throws LessonError
+ */
+export function decodeLessonFile(bytes: Uint8Array, shown: string): string {
 	try {
 		return decodeTextFile(bytes);
 	} catch (error) {
-		if (!(error instanceof EncodingError)) throw error;
+		throw error instanceof EncodingError ? new LessonError(shown, error.line, error.message) : error;
 	}
-	// Try Windows-1252 last, because it accepts any bytes and would garble Chinese text.
-	const others = encodings.filter((encoding) => encoding !== WESTERN);
-	for (const encoding of hasWideCharacters(bytes) ? [...others, 'gb18030', WESTERN] : [WESTERN])
-		try {
-			return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/(?<!\r)\r+\n|\r/g, '\n');
-		} catch {
-			// Try the next encoding.
-		}
-	throw new NotTextError();
-}
-
-/**
- * True if most non-ASCII bytes occur in runs, which suggests a multi-byte encoding. In Western text they occur alone,
- * or in pairs inside a word ("Grüße").
- */
-function hasWideCharacters(bytes: Uint8Array): boolean {
-	const marks = Array.from(bytes, (byte) => (byte > 0x7f ? '#' : /[a-z]/i.test(String.fromCharCode(byte)) ? 'a' : ' '));
-	const rows = marks.join('').replaceAll('a##a', 'a# #a').match(/#+/g) ?? [];
-	const alone = rows.filter((row) => row.length === 1).length;
-	return rows.join('').length > 2 * alone;
 }

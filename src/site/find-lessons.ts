@@ -13,7 +13,7 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { Mistakes } from '../core/lesson/parse/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse/parse.ts';
 import { missingOriginal, originalOf, parseTranslation, type LessonText } from '../core/lesson/translation/read.ts';
-import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
+import { decodeLessonFile } from '../common/decode-text.ts';
 import {
 	isLanguage,
 	LANGUAGE_INFO,
@@ -287,16 +287,11 @@ export function hasLesson(folder: string): boolean {
 }
 
 /**
- * Reads a lesson or YAML file, detecting its encoding.
+ * Reads a lesson or YAML file.
  * @throws LessonError
  */
 export function readText(path: string): string {
-	try {
-		return decodeTextFile(readFileSync(path));
-	} catch (error) {
-		if (!(error instanceof EncodingError)) throw error;
-		throw new LessonError(shownPath(path), error.line, error.message);
-	}
+	return decodeLessonFile(readFileSync(path), shownPath(path));
 }
 
 /**

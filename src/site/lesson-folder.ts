@@ -1,12 +1,13 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { decodeLessonFile } from '../common/decode-text.ts';
 import { FILES_FOLDER, type SavedFile } from '../core/lesson/files/start-files.ts';
 
 /** Matches metadata and temporary files left by operating systems, git and editors. */
 const IGNORED_FILES = /^(\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git|\.gitkeep|.*~|\..*\.sw[a-p]|\.#.*|#.*#)$/;
 
 /**
- * Reads the files that a lesson puts on its machines, sorted by name.
+ * Lists the files that a lesson puts on its machines, sorted by name.
  * @param shown formats a path for error messages
  */
 export function savedFiles(lessonFolder: string, shown: (path: string) => string): SavedFile[] {
@@ -20,7 +21,8 @@ export function savedFiles(lessonFolder: string, shown: (path: string) => string
 				const name = (prefix + entry).normalize();
 				const stat = statSync(path, { throwIfNoEntry: false });
 				if (stat?.isDirectory()) return below(`${prefix}${entry}/`);
-				return stat?.isFile() ? [{ name, shown: shown(path), bytes: readFileSync(path) }] : [];
+				const read = (): string => decodeLessonFile(readFileSync(path), shown(path));
+				return stat?.isFile() ? [{ name, shown: shown(path), read }] : [];
 			});
 	const hasFolder = existsSync(root) && statSync(root).isDirectory();
 	return hasFolder ? below('').sort((a, b) => (a.name < b.name ? -1 : 1)) : [];

@@ -20,17 +20,11 @@ const FILES: [string, string | Buffer, string[] | string][] = [
 	['cells without headings', '17\tJosé\tLima\tj@example.org\n18\tBen\tMüller\tb@example.org', BOTH],
 	['roles without headings', 'José Lima,Student\nBen Müller,Student', BOTH],
 	['UTF-8 with a mark', '\ufeff"First name","Last name",Username\r\nJosé,Lima,jl\r\nBen,Müller,bm\r\n,,\r\n', BOTH],
-	[
-		'Windows-1252',
-		Buffer.from('sep=;\r\nName;Vorname;Note\r\nLima;José;1,3\r\nMüller;Ben;2,0', 'latin1'),
-		FAMILY_FIRST
-	],
+	['a named separator', 'sep=;\r\nName;Vorname;Note\r\nLima;José;1,3\r\nMüller;Ben;2,0', FAMILY_FIRST],
 	['French Moodle', 'Prénom,"Nom de famille","Nom d’utilisateur"\nJosé,Lima,jl\nBen,Müller,bm', BOTH],
 	['French capitals', 'NOM;PRENOM\nLima;José\nMüller;Ben', FAMILY_FIRST],
 	['Italian', 'Nome,Cognome\nJosé,Lima\nBen,Müller', BOTH],
 	['UTF-16', Buffer.from('\ufeffStudent #\tName\r\n1\tJosé Lima\r\n2\tBen Müller', 'utf16le'), BOTH],
-	['Mac Roman', Buffer.from('Name\rJos\x8e Lima\rBen M\x9fller', 'latin1'), BOTH],
-	['GBK', Buffer.from('d0d5c3fb0d0ac0eec4c80d0acdf5d0a1c3f7', 'hex'), CHINESE],
 	['a title above', '网络一班,,\n序号,学号,姓名\n1,007,李　娜\n2,008,王小明', CHINESE],
 	['Chinese names in two columns', '名,姓\n娜,李\n小明,王', CHINESE],
 	['quotes', 'Student,Notes\n  Points Possible,\n"Lima, José","a;\n""b"""', ['Lima, José']],
@@ -77,15 +71,26 @@ const FILES: [string, string | Buffer, string[] | string][] = [
 	['two Chinese names with a space', '李娜 王小明', CHINESE],
 	['a labelled count', 'Name,ID\nJosé Lima,1\nBen Müller,2\nNumber of students,2', BOTH],
 	['only three headings', 'Group,Name,Email\n', 'empty'],
-	['a workbook', 'PK\x03\x04', 'workbook'],
+	['a workbook', 'PK\x03\x04\x14\0', 'workbook'],
 	['only headings', 'Name,Email', 'empty'],
 	['too many rows', 'Ana\n'.repeat(2001), 'large']
 ];
 
 it.each(FILES)('reads a roster: %s', async (_, content, expected) => {
-	const file = await readRoster(new Blob([new Uint8Array(Buffer.from(content))]), ['windows-1252']);
+	const file = await readRoster(new Blob([new Uint8Array(Buffer.from(content))]));
 	const list = typeof file === 'string' ? file : parseNameList(file.text);
 	expect(typeof list === 'string' ? list : learnersIn(list).map(({ name }) => name)).toEqual(expected);
+});
+
+it.each([
+	['windows-1252', Buffer.from('José Müller\r\nSean O\x92Brien', 'latin1'), 'José Müller\nSean O’Brien'],
+	['macintosh', Buffer.from('Name\rJos\x8e M\x9fller', 'latin1'), 'Name\nJosé Müller'],
+	['macintosh', Buffer.from('Name\nJos\x8e M\x9fller', 'latin1'), 'Name\nJosé Müller'],
+	['gb18030', Buffer.from('d0d5c3fb0d0ac0eec4c80d0acdf5d0a1c3f7', 'hex'), '姓名\n李娜\n王小明']
+] as const)('asks for the encoding of a roster in %s, and then reads it', async (encoding, bytes, text) => {
+	const file = new Blob([new Uint8Array(bytes)]);
+	expect(await readRoster(file)).toBe('encoding');
+	expect(await readRoster(file, encoding)).toEqual({ text });
 });
 
 const read = (...args: Parameters<typeof parseNameList>): NameList => parseNameList(...args) as NameList;

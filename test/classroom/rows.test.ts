@@ -138,6 +138,7 @@ const SAVED = Buffer.from(signedFile(PROGRESS, { learner: { id: 'a', name: 'Ana'
 it.each([
 	['Müller', Buffer.from('Müller')],
 	['Müller', Buffer.from('M\x81ller', 'latin1')],
+	['Grüße', Buffer.from('Gr\x81\xe1e', 'latin1')],
 	['王小明', Buffer.from('cdf5d0a1c3f7', 'hex')]
 ])("reads %s in a zip file that doesn't name its encoding", async (name, bytes) => {
 	const room = '#'.repeat(bytes.length);

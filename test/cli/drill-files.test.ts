@@ -26,7 +26,7 @@ const FORMS: Record<string, (text: string) => Buffer> = {
 	'mixed ends, ü': (text) => Buffer.from(text.replace('1\n', '1\r\n')),
 	'no last end': (text) => Buffer.from(text.trimEnd().replaceAll('\n', '\r\n')),
 	'UTF-16LE': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
-	'UTF-16BE': (text) => Buffer.from(text, 'utf16le').swap16()
+	'UTF-16BE': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()
 };
 
 function saved(name: string, content: string | Buffer): string {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readProgressFile, writeProgressFile } from '../../src/classroom/progress/progress-file.ts';
-import { EncodingError, decodeTextFile } from '../../src/core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../src/common/decode-text.ts';
 import { DAY_MS, MAX_RECORDING_MS, readRecording, RecordingError } from '../../src/core/world/recording.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { newLesson } from '../../src/cli/lessons/new.ts';

@@ -90,8 +90,6 @@ const argumentsFor = (path: string): unknown[] =>
 function strings(value: unknown, path = ''): Map<string, string> {
 	const found = new Map<string, string>();
 	const walk = (node: unknown, at: string): void => {
-		// These are encoding names for TextDecoder, not UI texts.
-		if (at === '.givenFiles.encodings') return;
 		if (typeof node === 'string') found.set(at, node);
 		else if (typeof node === 'function')
 			found.set(at, String((node as (...args: unknown[]) => string)(...argumentsFor(at))));

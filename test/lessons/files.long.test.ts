@@ -78,7 +78,7 @@ describe('authors', () => {
 		const plain = parseLesson(`${MARKDOWN.slice(0, MARKDOWN.indexOf('## '))}## A {#a}`, 'a', 'en', 'en.md', {
 			chapter: ''
 		});
-		expect(withStartFiles(plain, [{ name: 'a.png', shown: 'a.png', bytes: Uint8Array.of(137, 0) }])).toStrictEqual(
+		expect(withStartFiles(plain, [{ name: 'a.png', shown: 'a.png', read: () => expect.unreachable() }])).toStrictEqual(
 			plain
 		);
 	});

@@ -1,5 +1,5 @@
 // Extracts learners' names and student numbers from a roster exported by a spreadsheet or learning platform.
-import { NotTextError, decodeText } from '../../common/decode-text.ts';
+import { decodeTextFile, EncodingError } from '../../common/decode-text.ts';
 import { numberKey } from '../../core/grading/names.ts';
 import type { Listed } from './entries.ts';
 import { below, BLANK, headingRow, nameColumns, nameIn, numberColumn } from './roster-columns.ts';
@@ -7,7 +7,11 @@ import { rosterRows, WHOLE_NAME } from './roster-rows.ts';
 
 const LIMITS = { bytes: 1_000_000, rows: 2000, columns: 30 };
 
-export type ListProblem = 'workbook' | 'large' | 'empty';
+export type ListProblem = 'workbook' | 'encoding' | 'large' | 'empty';
+
+/** The encodings in which spreadsheets save CSV besides Unicode. The bytes don't tell them apart, so the teacher chooses. */
+export const ROSTER_ENCODINGS = ['windows-1252', 'macintosh', 'gb18030'] as const;
+export type RosterEncoding = (typeof ROSTER_ENCODINGS)[number];
 
 /** How a roster is read. The teacher can change each of these. */
 export interface Layout {
@@ -35,24 +39,13 @@ const TOTAL =
 const NO_NAME =
 	/^(?:\P{L}+$|[(（]?共?\s*\d{1,4}\s*(?:[人名位]|\p{Ll}+(?![\p{L}\d@._])).*|#+ |[^:：]+[:：]|(?:page|第) ?\d)/u;
 
-/**
- * Returns a roster file's text.
- * @param encodings the encodings to try if the file isn't Unicode
- */
-export async function readRoster(file: Blob, encodings: readonly string[]): Promise<{ text: string } | ListProblem> {
+/** Returns a roster file's text. */
+export async function readRoster(file: Blob, encoding?: RosterEncoding): Promise<{ text: string } | ListProblem> {
 	if (file.size > LIMITS.bytes) return 'large';
-	const bytes = new Uint8Array(await file.arrayBuffer());
 	try {
-		const text = decodeText(bytes, encodings);
-		// Detect Excel's "CSV (Macintosh)" format by its CR line endings and its accented letters in the range 0x80–0x9F.
-		const isMac =
-			bytes.includes(13) &&
-			!bytes.includes(10) &&
-			text.length === bytes.length &&
-			bytes.some((byte) => byte >> 5 === 4);
-		return { text: isMac ? new TextDecoder('macintosh').decode(bytes) : text };
+		return { text: decodeTextFile(new Uint8Array(await file.arrayBuffer()), { encoding }) };
 	} catch (error) {
-		if (error instanceof NotTextError) return 'workbook';
+		if (error instanceof EncodingError) return error.isBinary ? 'workbook' : 'encoding';
 		throw error;
 	}
 }

@@ -1,6 +1,6 @@
 // Reads uploaded files and archives into reports, for the class page and `swarmlab grade`.
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
-import { decodeTextFile } from '../../core/formats/file-text.ts';
+import { decodeTextFile } from '../../common/decode-text.ts';
 import type { Steps } from '../progress/code.ts';
 import { accountKey, candidatesIn, gradescopeAccount } from './accounts.ts';
 import { filesInArchive, type UnpackBudget } from './archives.ts';

@@ -1,6 +1,6 @@
 import type { Assignment } from '../../core/grading/assignment.ts';
 import type { Submission, Unavailable } from '../../core/grading/submission.ts';
-import { EncodingError, decodeTextFile } from '../../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../common/decode-text.ts';
 import { assignmentOf, readPlan } from '../class-plan.ts';
 import { attemptsIn, PROGRESS_VERSION, progressIn, signatureIn } from '../progress/progress-file.ts';
 import type { Progress } from '../progress/progress.ts';
@@ -84,7 +84,7 @@ export function readReportFile(
 	if (bytes.length > MAX_REPORT_BYTES) throw new ReportError('size');
 	let text: string;
 	try {
-		text = decodeTextFile(bytes);
+		text = decodeTextFile(bytes, { mayBeCut: true });
 	} catch (error) {
 		throw error instanceof EncodingError ? new ReportError('encoding') : error;
 	}

@@ -1,5 +1,3 @@
-import { decodeText } from '../../common/decode-text.ts';
-
 /**
  * The upper half of code page 850, which Western versions of Windows use for file names in zips. TextDecoder doesn't
  * support it.
@@ -21,11 +19,27 @@ export function nameReader(zip: Uint8Array): (name: string) => string {
 	let declared: Set<string> | undefined;
 	return (name) => {
 		if (!/[\x80-\xff]/.test(name) || /[^\0-\xff]/.test(name) || (declared ??= utf8Names(zip)).has(name)) return name;
-		const bytes = Uint8Array.from(name, (character) => Math.max(0x20, character.charCodeAt(0)));
-		// Detect the encoding: macOS writes UTF-8 without setting the flag, and Chinese Windows writes GBK.
-		const text = decodeText(bytes, []);
-		return text.length < bytes.length ? text : name.replace(/[\x80-\xff]/g, (one) => CP850[one.charCodeAt(0) - 0x80]!);
+		// macOS writes UTF-8 without setting the flag, and Chinese Windows writes GBK.
+		return (
+			decoded(name, 'utf-8') ??
+			(hasWideCharacters(name) ? decoded(name, 'gb18030') : undefined) ??
+			name.replace(/[\x80-\xff]/g, (one) => CP850[one.charCodeAt(0) - 0x80]!)
+		);
 	};
+}
+
+function decoded(latin1: string, encoding: string): string | undefined {
+	try {
+		return new TextDecoder(encoding, { fatal: true }).decode(Uint8Array.from(latin1, (one) => one.charCodeAt(0)));
+	} catch {
+		return undefined;
+	}
+}
+
+/** True if most non-ASCII bytes occur in runs. In a Western name they occur alone, or in pairs inside a word ("Grüße"). */
+function hasWideCharacters(latin1: string): boolean {
+	const runs = latin1.replace(/([a-z][\x80-\xff])(?=[\x80-\xff][a-z])/gi, '$1 ').match(/[\x80-\xff]+/g) ?? [];
+	return runs.join('').length > 2 * runs.filter((run) => run.length === 1).length;
 }
 
 function utf8Names(zip: Uint8Array): Set<string> {

@@ -1,12 +1,10 @@
-import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readPlan } from '../../classroom/class-plan.ts';
 import type { Offer, Seat } from '../../classroom/live-protocol.ts';
 import { isStringArray } from '../../classroom/progress/progress.ts';
 import { isTableEntry, type TableEntry } from '../../classroom/table/entries.ts';
-import { decodeText, NotTextError } from '../../common/decode-text.ts';
-import { upperByteOf } from '../../core/formats/file-text.ts';
+import { decodeTextFile, EncodingError } from '../../common/decode-text.ts';
 import { InputError } from '../../site/input-error.ts';
 import { newToken } from '../connect/guard.ts';
 import { UploadFolder } from './upload-folder.ts';
@@ -42,8 +40,6 @@ export interface SavedClass {
 	seats: Map<string, Seat>;
 	entries: Map<string, TableEntry>;
 	handIns: UploadFolder;
-	/** A warning if the file wasn't saved as Unicode, or ''. */
-	encodingWarning: string;
 }
 
 /**
@@ -63,7 +59,6 @@ export class ClassFile {
 	entries = new Map<string, TableEntry>();
 	readonly handIns: UploadFolder;
 	readonly help: UploadFolder;
-	readonly encodingWarning: string = '';
 	/** Number of characters that can be appended before the file is compacted. */
 	private appendBudget = 0;
 
@@ -74,8 +69,7 @@ export class ClassFile {
 		try {
 			this.checkLock();
 			const saved = existsSync(path) ? readClassFile(path) : undefined;
-			if (saved)
-				({ head: this.head, seats: this.seats, entries: this.entries, encodingWarning: this.encodingWarning } = saved);
+			if (saved) ({ head: this.head, seats: this.seats, entries: this.entries } = saved);
 			this.change({});
 			writeFileSync(`${path}.lock`, String(process.pid));
 		} catch (error) {
@@ -139,7 +133,7 @@ export class ClassFile {
  * @throws InputError
  */
 export function readClassFile(path: string): SavedClass | undefined {
-	const { text, isGuessed } = readText(path);
+	const text = readText(path);
 	if (text === '') return undefined;
 	const all = text.split('\n');
 	const start = all.findIndex((line) => line.trim() !== '');
@@ -153,7 +147,7 @@ export function readClassFile(path: string): SavedClass | undefined {
 		!head['secret'] ||
 		!isStringArray(head['earlier'] ?? [])
 	)
-		throw foreignFile(path);
+		throw new InputError(`${path} isn't the file of a class. Choose another one with --file.`);
 	const seats = new Map<string, Seat>();
 	const entries = new Map<string, TableEntry>();
 	for (const [i, line] of lines.entries()) {
@@ -167,42 +161,17 @@ export function readClassFile(path: string): SavedClass | undefined {
 	}
 	const saved = head as unknown as Header;
 	const upgrade = saved.version < 5 && { upgradedAs: readPlan(saved.plan)?.name ?? '' };
-	const encodingWarning = isGuessed
-		? `${path} wasn't saved as UTF-8, so its encoding had to be guessed. Check the names: an editor writes "?" for letters that it can't save.`
-		: '';
-	return {
-		head: { ...saved, ...upgrade, version: VERSION },
-		seats,
-		entries,
-		handIns: handInsBeside(path),
-		encodingWarning
-	};
+	return { head: { ...saved, ...upgrade, version: VERSION }, seats, entries, handIns: handInsBeside(path) };
 }
 
-/** Reads a class file in the encoding that an editor has left it in. @throws InputError */
-function readText(path: string): { text: string; isGuessed: boolean } {
-	const bytes = readFileSync(path);
-	const isUtf16 = upperByteOf(bytes) !== undefined;
-	// An interrupted write can end inside a character, which says nothing about the encoding.
-	const whole = bytes.at(-1) === 0x7d ? bytes : bytes.subarray(0, bytes.lastIndexOf('\n') + 1 || undefined);
-	if (!isUtf16 && isUtf8(whole))
-		return {
-			text: bytes
-				.toString()
-				.replace(/^\ufeff/, '')
-				.replace(/\r\n?/g, '\n'),
-			isGuessed: false
-		};
+/** @throws InputError */
+function readText(path: string): string {
 	try {
-		return { text: decodeText(bytes, []), isGuessed: !isUtf16 };
+		return decodeTextFile(readFileSync(path), { mayBeCut: true });
 	} catch (error) {
-		if (error instanceof NotTextError) throw foreignFile(path);
-		throw error;
+		throw error instanceof EncodingError ? new InputError(`${path}:${error.line}: ${error.message}`) : error;
 	}
 }
-
-const foreignFile = (path: string): InputError =>
-	new InputError(`${path} isn't the file of a class. Choose another one with --file.`);
 
 const handInsBeside = (path: string): UploadFolder => new UploadFolder(`${path}.hand-ins`);
 

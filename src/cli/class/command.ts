@@ -98,7 +98,6 @@ function greeting(link: string, port: number, { host, others }: ServerAddress, f
 		host === '127.0.0.1' && 'Only this computer can reach the class. To let the room in, start it with --lan.',
 		others.length > 0 && `If they can't reach it, try --address with ${others.join(' or ')}.`,
 		`Your class page shows everybody's results, so keep this address off the projector:\n  http://127.0.0.1:${port}/#/class/teacher=${head.secret}`,
-		file.encodingWarning,
 		missingHandIns(file),
 		`Results are kept in ${path}${seats.size > 0 ? `, which has ${seats.size === 1 ? 'one learner' : `${seats.size} learners`} so far` : ''}. Press Ctrl-C to stop.`
 	];

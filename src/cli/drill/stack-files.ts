@@ -3,10 +3,10 @@ import { dirname, isAbsolute, relative, sep } from 'node:path';
 import { diffArrays } from 'diff';
 import type { Source } from '../../core/drill/input.ts';
 import { unifiedDiff } from '../../core/drill/output/unified-diff.ts';
-import { decodeVerbatim, upperByteOf } from '../../core/formats/file-text.ts';
+import { decodeVerbatim } from '../../common/decode-text.ts';
 import { InputError } from '../../site/input-error.ts';
 import { fileError, readWithBytes } from '../read-input.ts';
-import { inEncodingOf } from '../same-encoding.ts';
+import { inEncodingOf, isUtf16 } from '../same-encoding.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** A stack file as read from disk or stdin. `text` is normalised: it has no byte order mark, and lines end with \n. */
@@ -73,7 +73,7 @@ export function diffOf(files: readonly SavedSource[], after: readonly Source[]):
 		files.map((file, i) => ({ name: file.name, text: restoreLineEndings(file, after[i]!.text) }))
 	);
 	const notes = changed
-		.filter(({ bytes }) => upperByteOf(bytes) !== undefined)
+		.filter(({ bytes }) => isUtf16(bytes))
 		.map(({ name }) => `${name} is in UTF-16, so "git apply" and "patch" can't change it. Use --fix`);
 	return { diff, notes: folder === process.cwd() ? notes : [...notes, `apply this diff in ${folder}`] };
 }

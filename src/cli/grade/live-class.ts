@@ -1,11 +1,11 @@
 // Reads the results that `swarmlab class` has stored, so that they can be graded together with files from home.
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 import { earlierHomework } from '../../classroom/homework-list.ts';
 import type { TableEntry } from '../../classroom/table/entries.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 import { liveReports, readHandIn } from '../../classroom/uploads/seat-report.ts';
-import { decodeVerbatim } from '../../core/formats/file-text.ts';
 import { assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
 import { readClassFile } from '../class/class-file.ts';
 import { endedHomework, homeworkInHandIns, missingHandIns } from '../class/saved-homework.ts';
@@ -17,7 +17,7 @@ interface LiveClass {
 	homework: Assignment[];
 	/** The files and decisions that the teacher has added on the class page. */
 	entries: TableEntry[];
-	/** Warnings about the file's encoding and missing hand-ins, or ''. */
+	/** A warning about missing hand-ins, or ''. */
 	warning: string;
 	/** Returns each learner's progress, and their hand-ins for the assignment. */
 	reportsFor(assignment: Assignment | undefined): Report[];
@@ -42,7 +42,7 @@ export function readLiveClass(path: string): LiveClass {
 		current: assignmentOf(plan),
 		homework: [assignmentOf(plan) ?? [], earlier].flat(),
 		entries: [...saved.entries.values()],
-		warning: [saved.encodingWarning, missingHandIns(saved)].filter(Boolean).join('\n'),
+		warning: missingHandIns(saved),
 		reportsFor: (assignment) =>
 			liveReports([...saved.seats.values()], assignment && assignmentKey(assignment), (seat, file) =>
 				readHandIn(seat, file, saved.handIns.open(file.id))
@@ -54,7 +54,7 @@ function startOf(path: string): string {
 	const file = openSync(path, 'r');
 	try {
 		const start = Buffer.alloc(1024);
-		return decodeVerbatim(start.subarray(0, readSync(file, start)));
+		return legacyHookDecode(start.subarray(0, readSync(file, start)));
 	} finally {
 		closeSync(file);
 	}

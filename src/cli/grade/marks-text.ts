@@ -23,7 +23,7 @@ const t = classTexts.marks;
 /** Overrides for error messages whose default wording only makes sense in the browser. */
 const REFUSALS: Partial<Record<Problem, string>> = {
 	newer: 'This was made with a newer version of Swarmlab.',
-	encoding: "This isn't plain text. Ask for a new file.",
+	encoding: "This isn't plain text in UTF-8. Save it as UTF-8, or ask for a new file.",
 	zip: 'This zip file is damaged. If you can unpack it, name the folder instead.',
 	largeZip: "This zip file is beyond Swarmlab's limits. Unpack it, and name the folder instead."
 };

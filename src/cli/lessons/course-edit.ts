@@ -1,7 +1,7 @@
 // Adds a lesson to course.yaml. It edits the text directly, to preserve the author's comments, quoting and layout.
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isScalar, isSeq, parseDocument, stringify, type Node, type YAMLMap } from 'yaml';
-import { decodeVerbatim, decodeTextFile } from '../../core/formats/file-text.ts';
+import { decodeVerbatim, decodeTextFile } from '../../common/decode-text.ts';
 import { Mistakes } from '../../core/lesson/parse/mistakes.ts';
 import { readYaml } from '../../core/lesson/yaml/read-yaml.ts';
 import { inEncodingOf } from '../same-encoding.ts';

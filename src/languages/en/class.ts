@@ -43,8 +43,15 @@ export const classTexts = {
 		missing: (n: number, of: number): string => `${n} of ${of} missing:`,
 		complete: 'Everybody on the roster has joined or handed in.',
 		unlisted: 'Not on the roster:',
+		encoding: "The file's encoding",
+		encodings: {
+			'windows-1252': 'Western, Windows (1252)',
+			macintosh: 'Western, Mac (Mac Roman)',
+			gb18030: 'Chinese (GBK)'
+		},
 		problems: {
-			workbook: "This isn't a text file. Save the sheet as CSV, or copy its cells and paste them here.",
+			workbook: `Swarmlab can't read this file's format. Save the sheet as "CSV UTF-8", or copy its cells and paste them here.`,
+			encoding: `This file isn't saved as UTF-8. Choose the encoding in which the names look right, or save the sheet as "CSV UTF-8".`,
 			large: "This is beyond Swarmlab's limit for a roster, which is 2,000 rows or 1 MB.",
 			empty: 'No names were found.'
 		}
@@ -116,7 +123,7 @@ export const classTexts = {
 		json: "This isn't a progress file, or it's damaged. Ask for a new one.",
 		other: 'This is a different kind of file. To create a progress file, use "Save progress to a file".',
 		newer: "This was made with a newer version of Swarmlab. To update it, reload this page while you're online.",
-		encoding: "The page can't read this file because it isn't plain text. Ask for a new one.",
+		encoding: "The page can't read this file because it isn't text in UTF-8. Save it as UTF-8, or ask for a new one.",
 		size: "This file is larger than 4 MB, which is Swarmlab's limit for a progress file.",
 		empty: 'There are no lessons in this file.',
 		zip: "This zip file can't be opened. Unpack it, and then drop the folder here.",

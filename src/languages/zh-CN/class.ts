@@ -38,8 +38,15 @@ export const classTexts: ClassTexts = {
 		missing: (n, of) => `名单共 ${of} 人，还缺 ${n} 人：`,
 		complete: '名单上的学员已到齐。',
 		unlisted: '名单外的学员：',
+		encoding: '文件编码',
+		encodings: {
+			'windows-1252': '西欧，Windows（1252）',
+			macintosh: '西欧，Mac（Mac Roman）',
+			gb18030: '简体中文（GBK）'
+		},
 		problems: {
-			workbook: '不支持这种文件格式。可以先另存为 CSV，或者直接复制单元格粘贴过来。',
+			workbook: '不支持这种文件格式。可以先另存为“CSV UTF-8”，或者直接复制单元格粘贴过来。',
+			encoding: '这个文件不是 UTF-8 编码。可以选择能正确显示姓名的编码，或者把表格另存为“CSV UTF-8”。',
 			large: '名单太大，Swarmlab 最多支持 2,000 行、1 MB。',
 			empty: '没有识别到姓名。'
 		}
@@ -106,7 +113,7 @@ export const classTexts: ClassTexts = {
 		json: '不是进度文件，或文件已损坏，需要学员重交。',
 		other: '文件类型不对。学员应通过“把进度保存为文件”导出。',
 		newer: '学员用的 Swarmlab 版本较新。联网刷新本页，升级后再导入。',
-		encoding: '不是文本文件，无法读取，需要学员重交。',
+		encoding: '不是 UTF-8 编码的文本文件，无法读取。可以另存为 UTF-8，或者让学员重交。',
 		size: '文件太大，Swarmlab 只支持 4 MB 以内的进度文件。',
 		empty: '文件里没有学习记录。',
 		zip: '压缩包打不开。先解压，再把文件夹拖到这里。',

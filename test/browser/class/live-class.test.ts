@@ -122,6 +122,10 @@ it('without a server, the class page keeps its table, answers and roster, and lo
 	await devTools.send('Storage.clearDataForOrigin', { origin: new URL(page.url()).origin, storageTypes: 'indexeddb' });
 	await give('b.json', Buffer.from('{}'));
 	await give('roster.csv', Buffer.from('Matrikel;Rufname;Familie\r\n0042;José;Lima\r\n0107;Ben;Müller\r\n', 'latin1'));
+	await page.getByText(t.names.problems.encoding).waitFor();
+	await page.getByLabel(t.names.encodings.macintosh).check();
+	await says(page, '#roster-read', 'JosÈ');
+	await page.getByLabel(t.names.encodings['windows-1252']).check();
 	await says(page, '#attendance', 'Ben Müller');
 	await says(page, '#roster-read', '0107');
 	expect(await axe(page)).toEqual([]);

@@ -78,7 +78,7 @@ describe('files', () => {
 			await chooser.setFiles([{ name, mimeType: '', buffer: content }]);
 		};
 		await choose('picture.yml', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13]));
-		await page.getByText(givenFiles.binary('picture.yml')).waitFor();
+		await page.getByText(givenFiles.notText('picture.yml')).waitFor();
 		await choose('voting.yml', Buffer.from(STACK));
 		await shows(page, 'mgr1', /\$ docker stack deploy -c voting\.yml voting$/);
 	});

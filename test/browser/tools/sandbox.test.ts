@@ -132,7 +132,7 @@ describe('a new sandbox', () => {
 				await (await dialog).setFiles({ name, mimeType: 'text/plain', buffer });
 			};
 			await choose('logo.png', readFileSync('public/favicon-32.png'));
-			await page.getByText(en.givenFiles.binary('logo.png')).waitFor();
+			await page.getByText(en.givenFiles.notText('logo.png')).waitFor();
 			await choose('tea.yml', Buffer.from('\ufeffservices:\r\n  pot:\r\n    image: httpd\r\n', 'utf16le'));
 			await page.waitForSelector('#editor');
 			await shows(page, 'mgr1', wrapped('docker stack deploy -c tea.yml tea'));

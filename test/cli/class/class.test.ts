@@ -172,17 +172,25 @@ function keptFiles(): string[] {
 }
 
 it.each([
-	['Windows-1252', (text: string) => Buffer.from(text, 'latin1'), true],
-	['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'), false],
-	['big-endian UTF-16', (text: string) => Buffer.from(text, 'utf16le').swap16(), false],
-	['empty first lines and CRLF', (text: string) => `\ufeff\n \n${text}`.replaceAll('\n', '\r\n'), false],
-	['half a character at its end', (text: string) => Buffer.from(`${text}{"seat":"李`).subarray(0, -1), false]
-])('reads a class file with %s', (_, save, isWarned) => {
+	['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+	['big-endian UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
+	['empty first lines and CRLF', (text: string) => `\ufeff\n \n${text}`.replaceAll('\n', '\r\n')],
+	['half a character at its end', (text: string) => Buffer.from(`${text}{"seat":"李`).subarray(0, -1)],
+	['zeros at its end', (text: string) => `${text}{"seat":\0\0\0`]
+])('reads a class file with %s', (_, save) => {
 	room.saveWork(KEY, '', work('José Müller'));
 	writeFileSync(path, save(readFileSync(path, 'utf8')));
 	expect(isClassFile(path)).toBe(true);
-	expect(readLiveClass(path).warning.includes("wasn't saved as UTF-8")).toBe(isWarned);
 	expect(keptNames()).toEqual(['José Müller']);
+});
+
+it('names the line of a class file that an editor has saved in Windows-1252, and leaves the file alone', () => {
+	room.saveWork(KEY, '', work('José Müller'));
+	const saved = Buffer.from(readFileSync(path, 'utf8'), 'latin1');
+	writeFileSync(path, saved);
+	expect(isClassFile(path)).toBe(true);
+	expect(() => new ClassFile(path)).toThrow(/:2: .*Save the file as UTF-8/);
+	expect(readFileSync(path)).toEqual(saved);
 });
 
 it("doesn't advise an empty class if the class file can't be written", () => {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withLesson } from '../../../src/cli/lessons/course-edit.ts';
-import { decodeTextFile } from '../../../src/core/formats/file-text.ts';
+import { decodeTextFile } from '../../../src/common/decode-text.ts';
 import { parseCourse } from '../../../src/core/lesson/course/course.ts';
 
 /** Ways to write a chapter. `ID` stands for its ID, and `¶` for a place where a comment can be. */

@@ -1,7 +1,7 @@
 import type { Glossary } from '../../../core/lesson/course/glossary.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { EncodingError, decodeTextFile } from '../../../core/formats/file-text.ts';
+import { EncodingError, decodeLessonFile, decodeTextFile } from '../../../common/decode-text.ts';
 import type { RemoteLessonTexts } from '../../../languages/en/elsewhere.ts';
 import {
 	folderOf,
@@ -117,13 +117,9 @@ async function fetchSibling(
 	const response = await fetchRemote(href, origin).catch(() => undefined);
 	if (typeof response !== 'object' || response.status !== 200) return undefined;
 	if (response.bytes.byteLength > MAX_BYTES) throw new RemoteLessonError(t.tooLarge);
-	try {
-		const text = decodeTextFile(new Uint8Array(response.bytes));
-		// Treat HTML as a missing file, because some servers return their home page instead of a 404.
-		return text.trimStart().startsWith('<') ? undefined : { text, file: href };
-	} catch (error) {
-		throw error instanceof EncodingError ? new LessonError(href, error.line, error.message) : error;
-	}
+	const text = decodeLessonFile(new Uint8Array(response.bytes), href);
+	// Treat HTML as a missing file, because some servers return their home page instead of a 404.
+	return text.trimStart().startsWith('<') ? undefined : { text, file: href };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { decodeLessonFile } from '../../../common/decode-text.ts';
 import { withFigureAssets } from '../../../core/lesson/figure/assets.ts';
 import { FILES_FOLDER, savedName, withStartFiles, type SavedFile } from '../../../core/lesson/files/start-files.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
@@ -18,7 +19,7 @@ export async function withFilesFrom(lesson: Lesson, file: string): Promise<Lesso
 		const response = await fetchRemote(href, origin).catch(() => undefined);
 		const status = typeof response === 'object' ? response.status : 0;
 		if (typeof response === 'object' && status === 200)
-			return [{ name, shown: href, bytes: new Uint8Array(response.bytes) }];
+			return [{ name, shown: href, read: () => decodeLessonFile(new Uint8Array(response.bytes), href) }];
 		// Without an explicit list, a missing file isn't an error, because a command may create it. Ignore all failures,
 		// since CORS can hide a 404.
 		if (!lesson.listedFiles) return [];

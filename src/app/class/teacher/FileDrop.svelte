@@ -1,5 +1,6 @@
 <!-- @component Imports the progress files and codes that the teacher drops, pastes or chooses. -->
 <script lang="ts">
+	import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 	import { codesIn, type Steps } from '../../../classroom/progress/code.ts';
 	import { MAX_REPORT_BYTES } from '../../../classroom/uploads/report.ts';
 	import type { DroppedFile } from '../../ui/dom/folders.ts';
@@ -44,8 +45,7 @@
 	 * list of names.
 	 */
 	async function addSheet(dropped: DroppedFile): Promise<void> {
-		// Remove NUL bytes, so that the ASCII codes are also found in UTF-16 files.
-		const text = (await dropped.file.slice(0, MAX_REPORT_BYTES).text()).replaceAll('\0', '');
+		const text = legacyHookDecode(await dropped.file.slice(0, MAX_REPORT_BYTES).arrayBuffer());
 		if (codesIn(text).length > 0) return roster.addFiles([dropped], steps);
 		onsheet(dropped.file);
 	}

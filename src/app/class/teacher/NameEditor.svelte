@@ -5,18 +5,19 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { Listed } from '../../../classroom/table/entries.ts';
 	import {
 		learnersIn,
 		parseNameList,
 		readRoster,
+		ROSTER_ENCODINGS,
 		rosterText,
 		unusedName,
 		WRITTEN,
 		type Layout,
 		type ListProblem,
-		type NameList
+		type NameList,
+		type RosterEncoding
 	} from '../../../classroom/table/name-list.ts';
 	import { liveClass } from '../live/lazy.ts';
 	import { useTexts } from '../texts.ts';
@@ -32,7 +33,6 @@
 	}
 
 	let { listed, numbers, file, onchange }: Props = $props();
-	const settings = useSettings();
 	const texts = useTexts();
 	let t = $derived(texts().names);
 	let text = $state(untrack(() => rosterText(listed)));
@@ -40,6 +40,8 @@
 	let chosen: Partial<Layout> = untrack(() => (listed.length > 0 ? { ...WRITTEN } : {}));
 	let list = $state.raw<NameList | undefined>();
 	let problem = $state<ListProblem | undefined>();
+	/** The opened file if it isn't Unicode, and the encoding that the teacher has chosen for it. */
+	let legacy = $state.raw<{ sheet: File; encoding: RosterEncoding | undefined }>();
 	let remarks = $derived.by(() => {
 		if (!list || problem) return [];
 		const unused = unusedName(list);
@@ -64,15 +66,17 @@
 		if (!isCorrection || typed.trim() === '') chosen = {};
 		else if (now.length > lines.size && !lines.has(now[0]!)) delete chosen.hasHeading;
 		text = typed;
+		legacy = undefined;
 		read();
 	}
 
-	async function open(sheet: File | undefined): Promise<void> {
+	async function open(sheet: File | undefined, encoding?: RosterEncoding): Promise<void> {
 		if (!sheet) return;
-		const result = await readRoster(sheet, settings.t.givenFiles.encodings);
+		const result = await readRoster(sheet, encoding);
+		legacy = encoding || result === 'encoding' ? { sheet, encoding } : undefined;
 		const parsed = typeof result === 'string' ? result : parseNameList(result.text);
 		if (typeof result === 'string' || typeof parsed === 'string') return void (problem = parsed as ListProblem);
-		text = result.text.replace(/\r\n?/g, '\n');
+		text = result.text;
 		chosen = {};
 		read();
 	}
@@ -97,6 +101,22 @@
 		{problem ? t.problems[problem] : t.count(listed.length, listed.filter(({ number }) => number).length)}
 	</p>
 </div>
+{#if legacy}
+	<div role="group" aria-labelledby="roster-encoding">
+		<strong id="roster-encoding">{t.encoding}</strong>
+		{#each ROSTER_ENCODINGS as encoding (encoding)}
+			<label class="choice">
+				<input
+					type="radio"
+					name="roster-encoding"
+					checked={legacy.encoding === encoding}
+					onchange={() => open(legacy?.sheet, encoding)}
+				/>
+				{t.encodings[encoding]}
+			</label>
+		{/each}
+	</div>
+{/if}
 {#if list && !problem}<RosterReading {list} {listed} onchoose={choose} />{/if}
 <div role="status">
 	{#each remarks as remark (remark)}<p class="note">{remark}</p>{/each}
@@ -130,6 +150,18 @@
 
 	div:empty {
 		position: absolute;
+	}
+
+	strong {
+		font-weight: 600;
+	}
+
+	.choice {
+		display: flex;
+		align-items: center;
+		gap: 0.375rem;
+		min-height: var(--hit);
+		accent-color: var(--solid);
 	}
 
 	[for] {

@@ -1,4 +1,4 @@
-import { NotTextError, decodeText } from '../../../common/decode-text.ts';
+import { decodeTextFile, EncodingError } from '../../../common/decode-text.ts';
 import type { FileImportTexts } from '../../../languages/en/page/file-import.ts';
 import { filesOf } from '../../ui/dom/folders.ts';
 import type { PickedFiles } from './pick-files.ts';
@@ -19,7 +19,7 @@ export interface ImportedFile {
 }
 
 /**
- * Reads imported files as text, detecting their encoding. An unusable file is an error if it was chosen directly, but
+ * Reads imported files as text. An unusable file is an error if it was chosen directly, but
  * is skipped inside a folder, because most projects contain images.
  */
 export async function readPickedFiles(
@@ -58,8 +58,8 @@ export async function readPickedFiles(
 async function textOf(file: File, t: FileImportTexts): Promise<string | { problem: string }> {
 	if (file.size > MAX_BYTES) return { problem: t.large(file.name) };
 	try {
-		return decodeText(new Uint8Array(await file.arrayBuffer()), t.encodings);
+		return decodeTextFile(new Uint8Array(await file.arrayBuffer()));
 	} catch (error) {
-		return { problem: error instanceof NotTextError ? t.binary(file.name) : t.unreadable(file.name) };
+		return { problem: error instanceof EncodingError ? t.notText(file.name) : t.unreadable(file.name) };
 	}
 }

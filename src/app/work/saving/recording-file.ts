@@ -1,5 +1,5 @@
 import { isWholeLine } from '../../../core/grading/own-steps.ts';
-import { EncodingError, decodeTextFile } from '../../../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../../common/decode-text.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import {
 	DAY_MS,

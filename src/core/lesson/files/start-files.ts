@@ -1,6 +1,5 @@
 import type { StartFile } from '../../world/cluster-shape.ts';
 import { isSameLocation, type FileLocation } from '../../world/file-inputs.ts';
-import { EncodingError, decodeTextFile } from '../../formats/file-text.ts';
 import { LessonError, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Block, Lesson } from '../lesson-types.ts';
@@ -20,7 +19,11 @@ export interface SavedFile {
 	name: string;
 	/** The path to show in error messages. */
 	shown: string;
-	bytes: Uint8Array;
+	/**
+	 * Decodes the file. That's left until it's needed, because the folder may only hold pictures.
+	 * @throws LessonError
+	 */
+	read(): string;
 }
 
 /** Returns the path in the lesson's `files` folder that corresponds to a file on a machine. */
@@ -57,15 +60,15 @@ export function withStartFiles(lesson: Lesson, saved: readonly SavedFile[]): Les
 	const files: StartFile[] = [];
 	// Add machine-specific files first, because they override the files in `all`.
 	for (const file of [...saved.filter((one) => !isForAll(one)), ...saved.filter(isForAll)]) {
-		const fail = (problem: string, line = 1): never => {
-			throw new LessonError(file.shown, line, problem);
+		const fail = (problem: string): never => {
+			throw new LessonError(file.shown, 1, problem);
 		};
 		const [folder = '', ...rest] = file.name.split('/');
 		if (rest.length === 0)
 			fail(`this file is on no machine. Move it into a machine's folder: ${FILES_FOLDER}/${machines[0]!}/${folder}.`);
 		if (!isForAll(file) && !machines.includes(folder))
 			fail(unknownWord(`there's no machine \`${folder}\` in this lesson`, folder, [...machines, ALL]));
-		const text = textOf(file.bytes, fail);
+		const text = file.read();
 		for (const machine of isForAll(file) ? machines : [folder]) {
 			const place = parseFileReference(`${machine}:${rest.join('/').replace(/^@/, '/')}`, machines, fail);
 			if (!files.some((one) => isSameLocation(one, place)))
@@ -76,16 +79,6 @@ export function withStartFiles(lesson: Lesson, saved: readonly SavedFile[]): Les
 			fail(`with this file, the lesson's files are too large. ${describeLimit('fileCharacters', 'characters in all')}`);
 	}
 	return files.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, files } };
-}
-
-function textOf(bytes: Uint8Array, fail: (problem: string, line?: number) => never): string {
-	try {
-		const text = decodeTextFile(bytes);
-		return text.includes('\0') ? fail("this isn't a text file. Lessons can only bring text files.") : text;
-	} catch (error) {
-		if (error instanceof EncodingError) fail(error.message, error.line);
-		throw error;
-	}
 }
 
 /** Parses the `files` list in a lesson's front matter. */
