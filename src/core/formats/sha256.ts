@@ -1,6 +1,10 @@
 import { bytesOf } from '../sim/utf8.ts';
 
-/** Returns the SHA-256 hash of a string's UTF-8 bytes, in hexadecimal. Source: FIPS 180-4. */
+/**
+ * Returns the SHA-256 hash of a string's UTF-8 bytes, in hexadecimal. Source: FIPS 180-4.
+ *
+ * The worker needs this before its first prompt, and @noble/hashes would add at least 2 kB (gzipped) to that download.
+ */
 export function sha256Hex(text: string): string {
 	const bytes = bytesOf(text);
 	const { length } = bytes;
