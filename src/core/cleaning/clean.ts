@@ -98,11 +98,14 @@ class Cleaner {
 		this.inventory = takeInventory(this.reading, this.supplies);
 	}
 
-	/** Cleans the sessions, and replays those that have changed. */
-	tryWithout(kept: ReadonlySet<string>, isWanted: boolean): CleaningAttempt {
-		let trial = this.replace(kept, new Map(), isWanted);
+	/**
+	 * Cleans the sessions, and replays those that have changed.
+	 * @param withHash false if the result is only compared, so that no replay has to run to its end
+	 */
+	tryWithout(kept: ReadonlySet<string>, withHash: boolean): CleaningAttempt {
+		let trial = this.replace(kept, new Map(), withHash);
 		const reprinted = this.reprinted(trial.replays);
-		if (reprinted.size > 0) trial = this.replace(kept, reprinted, isWanted);
+		if (reprinted.size > 0) trial = this.replace(kept, reprinted, withHash);
 		const { recordings, replays } = trial;
 		const isSame =
 			replays.every((replay) => !replay) ||
@@ -114,7 +117,7 @@ class Cleaner {
 	private replace(
 		kept: ReadonlySet<string>,
 		reprinted: Map<Value, string | undefined>,
-		isWanted: boolean
+		withHash: boolean
 	): Omit<CleaningAttempt, 'isSame'> {
 		const { reading, inventory } = this;
 		const replacements = chooseReplacements(inventory, reading.writing, this.supplies, kept, reprinted);
@@ -124,7 +127,7 @@ class Cleaner {
 			// The outcome has the names of services, and a password can end up as a name.
 			const { outcome, ...recording } = { ...session.recording, inputs };
 			const world = this.options.createWorld({ ...recording, inputs: [] });
-			const replay = watchReplay({ ...session, recording, needsHash: isWanted && session.needsHash === true }, world);
+			const replay = watchReplay({ ...session, recording, needsHash: withHash && session.needsHash === true }, world);
 			return { recording: { ...recording, ...(outcome && replay.end && { outcome: replay.end.outcome }) }, replay };
 		});
 		return {

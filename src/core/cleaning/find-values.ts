@@ -1,3 +1,4 @@
+import { percentDecode } from '../formats/lenient.ts';
 import { HASH } from '../redaction/hidden.ts';
 import { SECRET_NAME } from '../redaction/picture-redactor.ts';
 import { Excerpt } from '../redaction/setup/excerpt.ts';
@@ -156,14 +157,7 @@ function inRequest(request: Excerpt, fields: ReadonlySet<string>): Hit[] {
 }
 
 export const urlDecoded = (text: Excerpt): Excerpt =>
-	text.decoded(/%[0-7][\da-f]|%[c-f][\da-f](?:%[89ab][\da-f]){1,3}/gi, ([bytes]) => {
-		try {
-			return decodeURIComponent(bytes);
-		} catch (error) {
-			if (!(error instanceof URIError)) throw error;
-			return '\uFFFD';
-		}
-	});
+	text.decoded(/%[0-7][\da-f]|%[c-f][\da-f](?:%[89ab][\da-f]){1,3}/gi, ([bytes]) => percentDecode(bytes) ?? '\uFFFD');
 
 /** Returns the names of the password fields in a web page. */
 export const passwordFields = (html: string): string[] =>

@@ -1,4 +1,4 @@
-import { changeBetween, isFileInput, SavedFileContents, type FileAction } from '../world/file-inputs.ts';
+import { changeBetween, isFileInput, locationKey, type FileAction } from '../world/file-inputs.ts';
 import type { Input, Recording } from '../world/recording.ts';
 import type { Entry, Traced } from './entry.ts';
 import type { Replacements } from './placeholders.ts';
@@ -18,9 +18,13 @@ export function rewrite(
 	const replaced = ({ text, cells: own }: Traced): string =>
 		own.map((cell, i) => (/[^\P{Cc}\t]/u.test(text[i]!) ? undefined : cells.get(cell)) ?? text[i]).join('');
 	const originals = new SavedFiles(recording);
-	const cleaned = new SavedFileContents(recording.cluster);
+	/** The cleaned text of each file that has been saved so far. */
+	const cleaned = new Map<string, string>();
 
-	/** A file that a program has read only changes where it has a value itself, whatever becomes of its characters later. */
+	/**
+	 * Returns one version of a file with its replacements. A draft also loses the characters that are hidden in other
+	 * versions. A version that a program may have read keeps them, so that the program gets what it got before.
+	 */
 	function cleanedFile(file: Traced, entry: Entry | undefined): string {
 		const own = entry && positions.get(entry);
 		const isRead = entry?.isDraft === false;
@@ -33,8 +37,8 @@ export function rewrite(
 		const original = originals.get(input).text;
 		const file = originals.apply(input, inserted);
 		const text = cleanedFile(file, versions.get(inserted));
-		const before = cleaned.apply({ ...input, type: 'edit', at: 0, remove: 0, insert: '' });
-		cleaned.apply({ ...input, type: 'file', text });
+		const before = cleaned.get(locationKey(input)) ?? original;
+		cleaned.set(locationKey(input), text);
 		if (input.type === 'file') return { ...input, text };
 		if (before === original && text === file.text) return input;
 		// An edit's own place is the one to keep, because it says which characters are new.

@@ -1,3 +1,4 @@
+import { stringsIn } from '../formats/strings-in.ts';
 import { COMMANDS } from '../redaction/docker-syntax.ts';
 import { PROGRAMS } from '../redaction/harmless.ts';
 import { isDistinctive } from '../redaction/hidden.ts';
@@ -11,9 +12,10 @@ const VOCABULARY = [
 	'services environment networks volumes secrets configs external healthcheck placement constraints localhost password PASSWORD'
 ].join('\n');
 
+/** A saved file counts as a supplied one if at least this share of its lines is supplied. */
 const SUPPLIED_SHARE = 0.85;
 
-/** What lessons, posts and examples have supplied. Everybody can read it there, so it needn't be hidden. */
+/** The texts that a lesson, a cluster's first files or an example has supplied. They're public, so they needn't be hidden. */
 export class Supplies {
 	private readonly texts: string[];
 	private readonly all: string;
@@ -49,14 +51,11 @@ export class Supplies {
 		return texts.some((text) => isQuoted(text) || isUsed(text));
 	}
 
-	/** Returns true if the text also occurs where it has nothing to do with the learner's passwords. */
+	/** Returns true if a supplied text or Docker's vocabulary contains this text, so that finding it doesn't point to a password. */
 	isCommon(text: string): boolean {
 		return this.all.includes(text) || VOCABULARY.includes(text);
 	}
 }
-
-const stringsIn = (data: unknown): string[] =>
-	typeof data === 'string' ? [data] : typeof data === 'object' && data ? Object.values(data).flatMap(stringsIn) : [];
 
 /** Returns the positions of a part in a text. */
 export function positionsOf(text: string, part: string): number[] {

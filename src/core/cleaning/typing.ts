@@ -13,7 +13,7 @@ interface Editor {
 	isUnlisted: boolean;
 }
 
-/** The lines that a terminal has collected, and what a program has read of them. */
+/** The state of one terminal: its unread lines, its last command, and the input that the running program has read. */
 interface Terminal {
 	unread: Traced[];
 	/** The entry of the last command, which further lines may continue. */

@@ -233,7 +233,7 @@ class Search {
 			this.reading.replays.some(({ swarmKeys }) => swarmKeys.has(text));
 	}
 
-	/** Returns true if a brought file's value is a name, or is harmless in another setting, which may have to match it. */
+	/** Returns true if a plain word in a brought file stays readable elsewhere, as a name or as another setting's value. */
 	private isShownAnyway(text: string): boolean {
 		const isValueAt = (entry: Entry, at: number): boolean =>
 			/[=:] ?["']?$/.test(entry.text.slice(Math.max(0, at - 3), at)) && !this.claimed.get(entry)?.has(at);

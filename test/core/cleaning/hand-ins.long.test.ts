@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { solutionRecording } from '../../../src/cli/export/solution.ts';
 import { cleanAttempts } from '../../../src/core/cleaning/clean-attempts.ts';
 import { findValues } from '../../../src/core/cleaning/find-values.ts';
+import { stringsIn } from '../../../src/core/formats/strings-in.ts';
 import type { Attempt, ReplayResult } from '../../../src/core/grading/attempt.ts';
 import { editionName } from '../../../src/core/grading/edition.ts';
 import { replayAttempts } from '../../../src/core/grading/replay.ts';
@@ -15,9 +16,6 @@ import type { Recording } from '../../../src/core/world/recording.ts';
 import { COURSE, courseLesson } from '../../lessons/course.ts';
 import { byTier } from '../../tiers.ts';
 import { createWorld, leaksIn } from './learner.ts';
-
-const stringsIn = (data: unknown): string[] =>
-	typeof data === 'string' ? [data] : typeof data === 'object' && data ? Object.values(data).flatMap(stringsIn) : [];
 
 /** Returns the passwords in a lesson's solutions, without the swarm's own keys. */
 const passwordsOf = ({ steps }: Lesson): string[] => [

@@ -1,3 +1,4 @@
+import { stringsIn } from '../../../../core/formats/strings-in.ts';
 import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 import { code } from '../../../../core/view/text/code.ts';
 import { withWholeFiles } from '../../../../core/world/file-inputs.ts';
@@ -61,6 +62,3 @@ function enteredTexts({ inputs, cluster }: Pick<Recording, 'inputs' | 'cluster'>
 	});
 	return [...texts, ...keys.values()];
 }
-
-const stringsIn = (data: unknown): string[] =>
-	typeof data === 'string' ? [data] : typeof data === 'object' && data ? Object.values(data).flatMap(stringsIn) : [];

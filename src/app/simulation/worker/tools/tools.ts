@@ -98,9 +98,10 @@ const TOOLS = {
 		]),
 	zippedFolder: async (recording: Recording, language: Language, facts: ProjectFacts) =>
 		(await withRetry(() => import('./zipped-folder.ts'))).zippedFolder(recording, language, facts),
-	/** These two replace the learner's passwords, except for the `kept` values. */
+	/** Replaces the learner's passwords in a session's branches, except for the `kept` values. */
 	cleanSessions: async (sessions: Session[], kept: readonly string[]) =>
 		(await cleaning()).cleanedSessions(sessions, kept),
+	/** Replaces the learner's passwords in a hand-in, except for the `kept` values. */
 	cleanWork: async (work: Work[], kept: readonly string[]) => (await cleaning()).cleanedWork(work, kept),
 	/** Exports a recording as a script, a transcript or an asciicast. */
 	async exported(recording: Recording, form: ExportFormat, titles: Titles): Promise<string> {
