@@ -150,7 +150,7 @@ module.exports = {
 			name: 'the command line loads the harness on demand',
 			severity: 'error',
 			from: { path: '^src/cli/main\\.ts$' },
-			to: { path: '^test/harness/', dynamic: false }
+			to: { path: '^test/(real|support)/', dynamic: false }
 		}
 	],
 	options: {

@@ -30,7 +30,7 @@ export default tseslint.config(
 			'lib/',
 			'node_modules/',
 			'test/output/',
-			'test/promises/0.2.0/',
+			'test/stored/0.2.0/',
 			'**/*.cjs',
 			'eslint.config.js'
 		]
@@ -68,7 +68,7 @@ export default tseslint.config(
 		extends: [process.env.FULL === '1' ? componentsWithTypes : {}]
 	},
 	{
-		files: ['test/{browser,blogs}/**/*.ts'],
+		files: ['test/{browser,real/blogs}/**/*.ts'],
 		rules: {
 			'no-restricted-properties': [
 				'error',

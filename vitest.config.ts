@@ -3,15 +3,15 @@ import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { IN_BROWSER, MAIN_PATHS } from './test/browser/settings.ts';
-import { nativeModules } from './test/native-modules.ts';
-import { ALL_TAGS as tags } from './test/run/tags.ts';
-import { LongestFirst } from './test/slowest.ts';
+import { nativeModules } from './test/support/run/native-modules.ts';
+import { ALL_TAGS as tags } from './test/support/run/tags.ts';
+import { LongestFirst } from './test/support/run/slowest.ts';
 
 /** Tests that `npm test` skips and `.ci/run` runs. They're slow, need other programs, or read other projects' data. */
 const LONG = 'test/**/*.long.test.ts';
 const PUBLIC = 'test/**/*.public.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
-const CLIENT_28 = 'test/harness/conformance-28.long.test.ts';
+const CLIENT_28 = 'test/real/conformance/client-28.long.test.ts';
 
 const native = nativeModules();
 
@@ -38,8 +38,8 @@ export default defineConfig({
 
 		// Lets test programs import the package by its name.
 		alias: { swarmlab: resolve('src/cli/create-world.ts') },
-		globalSetup: 'test/api-answers/global.ts',
-		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
+		globalSetup: 'test/real/api-answers/global.ts',
+		setupFiles: ['test/real/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
 			// The browser test leaves a core idle, so `npm test` runs it in parallel with the quick tests.
 			{

@@ -64,7 +64,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # test/run/suites.long.test.ts checks that no file is left out.
+        # test/support/run/suites.long.test.ts checks that no file is left out.
         suite:
           - quick browser-main public
           - long --shard=1/4

@@ -92,35 +92,44 @@ const PROJECT_COMMANDS: Record<string, CommandRow> = {
 		use: 'FILE…',
 		text: 'Run scripts with the real docker client and with ours, and compare every byte',
 		load: () =>
-			import('../../test/harness/conformance.ts').then((m) => ({ options: m.CONFORMANCE_OPTIONS, run: m.conformance }))
+			import('../../test/real/conformance/command.ts').then((m) => ({
+				options: m.CONFORMANCE_OPTIONS,
+				run: m.conformance
+			}))
 	},
 	replay: {
 		use: '[DIR]',
 		text: 'Repeat what was recorded on a real swarm, and compare the output line by line',
-		load: () => import('../../test/harness/replay.ts').then((m) => ({ options: m.REPLAY_OPTIONS, run: m.replay }))
+		load: () => import('../../test/real/replay/command.ts').then((m) => ({ options: m.REPLAY_OPTIONS, run: m.replay }))
 	},
 	fuzz: {
 		needsTexts: true,
 		use: 'commands|requests|cluster',
 		text: 'Try random input, or random clusters with faults, and look for crashes, hangs, garbage output and broken promises',
 		load: () =>
-			import('../../test/harness/fuzz.ts').then((m) => ({ options: m.FUZZ_OPTIONS, forms: m.FUZZ_FORMS, run: m.fuzz }))
+			import('../../test/real/fuzz/command.ts').then((m) => ({
+				options: m.FUZZ_OPTIONS,
+				forms: m.FUZZ_FORMS,
+				run: m.fuzz
+			}))
 	},
 	vectors: {
 		use: 'DIR',
 		text: 'Run the test vectors in a folder',
-		load: () => import('../../test/harness/vectors.ts').then((m) => ({ options: m.VECTORS_OPTIONS, run: m.vectors }))
+		load: () =>
+			import('../../test/real/vectors/command.ts').then((m) => ({ options: m.VECTORS_OPTIONS, run: m.vectors }))
 	},
 	raft: {
 		use: 'DIR',
 		text: "Run etcd's Raft test scripts in a folder",
-		load: () => import('../../test/harness/raft.ts').then((m) => ({ options: m.RAFT_OPTIONS, run: m.raftScripts }))
+		load: () =>
+			import('../../test/real/raft-scripts/command.ts').then((m) => ({ options: m.RAFT_OPTIONS, run: m.raftScripts }))
 	},
 	'real-lessons': {
 		use: 'FILE…',
 		text: 'Add results of "lesson test --real --json", and regenerate the page that explains the differences',
 		load: () =>
-			import('../../test/harness/real-lessons.ts').then((m) => ({
+			import('../../test/real/lessons/command.ts').then((m) => ({
 				options: m.REAL_LESSONS_OPTIONS,
 				run: m.realLessons
 			}))
@@ -128,7 +137,11 @@ const PROJECT_COMMANDS: Record<string, CommandRow> = {
 	'left-out': {
 		use: '',
 		text: 'Regenerate the pages that list the commands, flags and API routes we leave out',
-		load: () => import('../../test/harness/left-out.ts').then((m) => ({ options: m.LEFT_OUT_OPTIONS, run: m.leftOut }))
+		load: () =>
+			import('../../test/real/api-description/left-out.ts').then((m) => ({
+				options: m.LEFT_OUT_OPTIONS,
+				run: m.leftOut
+			}))
 	}
 };
 

@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url';
 import { cachedBuild } from './cache.mjs';
 import { PROJECT } from './fingerprint.mjs';
 
-/** The command imports `test/harness` for its commands that test Swarmlab itself. */
-const SOURCES = ['src', 'test/harness'];
+/** The command imports `test/real` for its commands that test Swarmlab itself. */
+const SOURCES = ['src', 'test/real', 'test/support'];
 
 /** Packages that can't be bundled, because they have native code or load their own files. */
 const EXTERNAL = /^(vite|rolldown|@sveltejs\/vite-plugin-svelte)$/;

@@ -1,9 +1,9 @@
 import { defineConfig } from 'vitest/config';
-import { nativeModules } from '../native-modules.ts';
-import { ALL_TAGS } from '../run/tags.ts';
-import { LongestFirst } from '../slowest.ts';
+import { nativeModules } from '../support/run/native-modules.ts';
+import { ALL_TAGS } from '../support/run/tags.ts';
+import { LongestFirst } from '../support/run/slowest.ts';
 import { IN_BROWSER, MAIN_PATHS } from './settings.ts';
-import { byTier } from '../tiers.ts';
+import { byTier } from '../support/tiers.ts';
 
 /** Test files that need both cores in a full run, and so run one at a time. */
 const ALONE = ['play', 'every-step'].map((name) => `test/browser/lessons/${name}.test.ts`);

@@ -4,8 +4,8 @@ import { checksumOf, signedFile } from '../../src/classroom/progress/checksum.ts
 import { codesIn, readCode, writeCode } from '../../src/classroom/progress/code.ts';
 import { readProgressFile, type Signature } from '../../src/classroom/progress/progress-file.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
-import { guidedLessons } from '../lessons/guided.ts';
-import { courseLesson } from '../lessons/course.ts';
+import { guidedLessons } from '../course/guided.ts';
+import { courseLesson } from '../course/course.ts';
 
 const { files } = guidedLessons();
 const steps = new Map(files.map((file) => [file.id, courseLesson(file).steps.map(({ id }) => id)]));
@@ -89,7 +89,7 @@ it('a checksum detects changes to the content, and ignores formatting', () => {
 });
 
 it('codes of version 1 still open', () => {
-	const { codes } = JSON.parse(readFileSync('test/promises/0.2.0/links.json', 'utf8')) as {
+	const { codes } = JSON.parse(readFileSync('test/stored/0.2.0/links.json', 'utf8')) as {
 		codes: Record<string, string>;
 	};
 	expect(Object.keys(codes)).toHaveLength(3);

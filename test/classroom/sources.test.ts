@@ -13,7 +13,7 @@ import type { Report } from '../../src/classroom/uploads/report.ts';
 import { assignedSeed } from '../../src/core/grading/assignment.ts';
 import type { Doubt, ReplayResult } from '../../src/core/grading/attempt.ts';
 import type { Mark, Verdict } from '../../src/core/grading/marks.ts';
-import { byTier } from '../tiers.ts';
+import { byTier } from '../support/tiers.ts';
 
 const WEEK = { class: 'Networks', title: 'Week 3', due: 99, lessons: ['one', 'two'] };
 const STEPS = ['a', 'b', 'c', 'd'];

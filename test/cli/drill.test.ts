@@ -13,7 +13,7 @@ function saved(name: string, content: string | Buffer): string {
 	return join(folder, name);
 }
 
-const STUCK = 'test/testdata/drill/update-stuck.yaml';
+const STUCK = 'test/support/data/drill/update-stuck.yaml';
 
 test('findings name their file and line, and --fail-on makes a warning fail the run', async () => {
 	const { code, stdout } = await swarmlab(

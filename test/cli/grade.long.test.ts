@@ -10,7 +10,7 @@ import type { Attempt } from '../../src/core/grading/attempt.ts';
 import { DAY_MS } from '../../src/core/world/recording.ts';
 import { classTexts } from '../../src/languages/en/class.ts';
 import { markTexts as t } from '../../src/languages/en/class/marks.ts';
-import { handedIn, Typist, withPause } from '../harness/typist.ts';
+import { handedIn, Typist, withPause } from '../support/typist.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { swarmlab } from './swarmlab.ts';
 
@@ -131,10 +131,10 @@ it("reports who uploaded a classmate's file to Moodle", async () => {
 });
 
 it('accepts files and codes from 0.2.0, but marks them as not verified', async () => {
-	const { codes } = JSON.parse(readFileSync('test/promises/0.2.0/links.json', 'utf8')) as {
+	const { codes } = JSON.parse(readFileSync('test/stored/0.2.0/links.json', 'utf8')) as {
 		codes: Record<string, string>;
 	};
-	for (const path of ['test/promises/0.2.0/progress', folder({ 'chat.txt': Object.values(codes).join('\n') })]) {
+	for (const path of ['test/stored/0.2.0/progress', folder({ 'chat.txt': Object.values(codes).join('\n') })]) {
 		const rows = Object.values(rowsIn((await swarmlab('grade', path)).stdout));
 		expect(rows.length).toBeGreaterThan(1);
 		for (const row of rows) {
@@ -403,7 +403,7 @@ it('exits with 2 for bad usage and with 1 for bad input', async () => {
 });
 
 it("joins files from home with a live class's ticks and hand-ins", async () => {
-	const stored = 'test/promises/9d972808/class/swarmlab-class.jsonl';
+	const stored = 'test/stored/9d972808/class/swarmlab-class.jsonl';
 	expect(rowsIn((await swarmlab('grade', stored)).stdout)['Ana Lima']?.slice(0, 2)).toEqual(['Verified', '10 of 10']);
 
 	const taught = readLesson(findLessons(['lessons/ship-stack']).files[0]!, course);

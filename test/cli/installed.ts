@@ -17,9 +17,9 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { load } from 'js-yaml';
-import { launchBrowser } from '../harness/install/browser.ts';
-import { serveStatic } from '../harness/static-site.ts';
-import { IS_FULL } from '../tiers.ts';
+import { launchBrowser } from '../support/install/browser.ts';
+import { serveStatic } from '../support/static-site.ts';
+import { IS_FULL } from '../support/tiers.ts';
 
 const project = resolve('.');
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-installed-'));
@@ -130,7 +130,7 @@ createWorld({ size: 3 });
 	run(process.execPath, [join(project, 'node_modules/typescript/bin/tsc'), '-p', '.']);
 	check('its types compile in a strict project', true);
 
-	const handedIn = join(project, 'test/promises/0.3.0/hand-in/complete.json');
+	const handedIn = join(project, 'test/stored/0.3.0/hand-in/complete.json');
 	check('it grades a file of 0.3.0', /Verified/.test(run('node_modules/.bin/swarmlab', ['grade', handedIn])));
 
 	check('a class starts with the built course', (await firstWordsOfClass()).includes('Learners open'));

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { reportOn } from '../../src/cli/post/report.ts';
-import { sharedPath } from '../harness/reference/shared-path.ts';
+import { sharedPath } from '../real/reference/shared-path.ts';
 import { followSuggestions } from './post-suggestions.ts';
 
 const folder = sharedPath('field/runnable');

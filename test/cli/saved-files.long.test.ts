@@ -7,7 +7,7 @@ import { EncodingError, decodeTextFile } from '../../src/common/decode-text.ts';
 import { DAY_MS, MAX_RECORDING_MS, readRecording, RecordingError } from '../../src/core/world/recording.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { newLesson } from '../../src/cli/lessons/new.ts';
-import { OLD_ENCODINGS, WAYS } from '../saved-ways.ts';
+import { OLD_ENCODINGS, WAYS } from '../support/saved-ways.ts';
 import { swarmlab } from './swarmlab.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-files-'));

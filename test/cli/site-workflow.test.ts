@@ -22,7 +22,7 @@ it('no workflow uses an action that needs Node.js 20', () => {
 });
 
 it('recognises the workflow from 0.3.0 as ours, unless its author has changed it', async () => {
-	const old = readFileSync('test/testdata/workflow-0.3.0.txt', 'utf8');
+	const old = readFileSync('test/support/data/workflow-0.3.0.txt', 'utf8');
 	const now = pagesWorkflow(['./lessons']);
 	const ownLine = fc.option(fc.record({ at: fc.nat(50), text: fc.constantFrom('# Mine', '', '  - run: make') }), {
 		freq: 2

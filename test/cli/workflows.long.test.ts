@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { pagesWorkflow } from '../../src/cli/site-workflow.ts';
-import { ACTIONLINT, provideActionlint } from '../harness/install/actionlint.ts';
+import { ACTIONLINT, provideActionlint } from '../support/install/actionlint.ts';
 
 beforeAll(() => expect(provideActionlint(), 'actionlint is installed').toBe(true), 600_000);
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeTextFile } from '../../src/common/decode-text.ts';
-import { OLD_ENCODINGS, WAYS } from '../saved-ways.ts';
+import { OLD_ENCODINGS, WAYS } from '../support/saved-ways.ts';
 
 // A replacement character that somebody has pasted is ordinary text.
 const TEXT = '# café 集群 \ufffd\nservices:\n';

@@ -17,5 +17,5 @@ it(`none of the ${sources.length} files outside src/languages and core/locale na
 
 it('no production code compares the language with a specific one', () => {
 	const asking = where(new RegExp(`[lL]ang(uage)? [!=]== '(${COMPLETE_LANGUAGES.join('|')})'`));
-	expect(asking.filter((path) => !path.startsWith('harness/'))).toEqual([]);
+	expect(asking).toEqual([]);
 });

@@ -13,9 +13,9 @@ const codeOfLab = (html: string): string | undefined => codeFor(pageOf(html).que
 
 describe('a code block', () => {
 	// Each file is a real highlighter's output for code.txt, with line numbers if it supports them.
-	const read = (name: string): string => readFileSync(`test/testdata/highlighters/${name}`, 'utf8');
+	const read = (name: string): string => readFileSync(`test/support/data/highlighters/${name}`, 'utf8');
 	const code = read('code.txt').trimEnd();
-	const files = readdirSync('test/testdata/highlighters').filter((name) => name.endsWith('.html'));
+	const files = readdirSync('test/support/data/highlighters').filter((name) => name.endsWith('.html'));
 
 	it('is tested with markup from 15 highlighter configurations', () => expect(files).toHaveLength(15));
 

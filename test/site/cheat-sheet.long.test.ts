@@ -11,7 +11,7 @@ import { commandsIn } from '../../src/site/cheat-sheet/commands.ts';
 import { keysIn } from '../../src/site/cheat-sheet/stack-keys.ts';
 import { lessonFiles } from '../../src/site/lesson-files.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
-import { wholeCourse } from '../lessons/course.ts';
+import { wholeCourse } from '../course/course.ts';
 
 /** Builds the cheat sheets for a site with these lessons. */
 function siteOf({ lessons, course }: ReturnType<typeof wholeCourse>): { lessons: Lesson[]; sheets: CheatSheet[] } {

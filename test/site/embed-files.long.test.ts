@@ -9,7 +9,7 @@ import { CLUSTER_TEXTS } from '../../src/languages/narration/cluster-texts.ts';
 import { World } from '../../src/common/eager-world.ts';
 import { writeEmbedFiles } from '../../src/site/embed-files.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';
-import { courseLesson } from '../lessons/course.ts';
+import { courseLesson } from '../course/course.ts';
 
 const { files } = findLessons(['lessons']);
 const lessons = files.map(courseLesson);

@@ -10,7 +10,7 @@ import { byLanguage, LANGUAGES, preferredLanguage } from '../../src/core/locale/
 import { directionOf } from '../../src/core/locale/language-tags.ts';
 import { lessonPage } from '../../src/site/lesson-page.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';
-import { courseLesson } from '../lessons/course.ts';
+import { courseLesson } from '../course/course.ts';
 
 const index = readFileSync('src/index.html', 'utf8');
 const css = readFileSync('src/app/ui/styles/first-step.css', 'utf8');

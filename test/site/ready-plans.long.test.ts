@@ -14,7 +14,7 @@ import type { LessonFile } from '../../src/site/find-lessons.ts';
 import { parsePlans } from '../../src/site/ready-plans/parse-plans.ts';
 import { readyPlans } from '../../src/site/ready-plans/ready-plans.ts';
 import { footageOf } from '../app/course/watch/films.ts';
-import { COURSE, courseLesson } from '../lessons/course.ts';
+import { COURSE, courseLesson } from '../course/course.ts';
 
 const read = (files: readonly LessonFile[], language: Language): Lesson[] =>
 	files.filter((file) => file.language === language).map(courseLesson);

@@ -6,8 +6,8 @@ import type { CourseEntry } from '../../src/app/catalog/site-index.ts';
 import { lessonFiles, withIndex } from '../../src/site/lesson-files.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
-import { wholeCourse } from '../lessons/course.ts';
-import { byTier } from '../tiers.ts';
+import { wholeCourse } from '../course/course.ts';
+import { byTier } from '../support/tiers.ts';
 
 const lesson = (title: string): string =>
 	`---\nformat: 1\ntitle: ${title}\nsummary: s\nsource: https://example.org\n---\n\n## Begin {#begin}\n\nHello.\n`;

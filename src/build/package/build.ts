@@ -55,7 +55,7 @@ await build({
 				drawing: 'src/site/stills/drawing.ts'
 			},
 			// These modules are only used in a clone of the repository.
-			external: ['vite', '@sveltejs/vite-plugin-svelte', /\/harness\/|\/clone\/\w+\.mjs$|\/preview-sources\.ts$/],
+			external: ['vite', '@sveltejs/vite-plugin-svelte', /\/test\/real\/|\/clone\/\w+\.mjs$|\/preview-sources\.ts$/],
 			treeshake: { moduleSideEffects: 'no-external' },
 			output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
 		}

@@ -48,7 +48,7 @@ case $2 in
 esac
 `;
 
-/** Controls the lab in test/lab: six real Docker engines on this computer, with a network that can be partitioned. */
+/** Controls the lab in test/real/lab: six real Docker engines on this computer, with a network that can be partitioned. */
 export class Lab {
 	/** The factor by which time limits have to grow in this lab. */
 	readonly slowness: number = 1;
@@ -61,7 +61,7 @@ export class Lab {
 
 	/** @throws InputError if no lab with this name is running */
 	constructor(private readonly name: string) {
-		this.script = resolve(process.env['SWARMLAB_LAB'] ?? inProject('test/lab/lab.sh'));
+		this.script = resolve(process.env['SWARMLAB_LAB'] ?? inProject('test/real/lab/lab.sh'));
 		this.folder = join(process.env['LABDIR'] ?? join(process.env['TMPDIR'] ?? tmpdir(), 'swarm-lab'), name);
 		if (!existsSync(this.script))
 			throw new InputError(`${this.script} is missing. SWARMLAB_LAB can name another lab.sh`);

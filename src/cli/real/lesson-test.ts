@@ -22,7 +22,9 @@ export const REAL_OPTIONS: readonly OptionRow[] = [
 		name: 'reset',
 		text: 'test --real: before each lesson, leave the swarm and remove ALL containers on these machines, and rename files that are in the way'
 	},
-	...(isInProject ? [{ name: 'lab', value: 'NAME', text: 'test --real: use the lab with this name (test/lab)' }] : [])
+	...(isInProject
+		? [{ name: 'lab', value: 'NAME', text: 'test --real: use the lab with this name (test/real/lab)' }]
+		: [])
 ];
 
 /**

@@ -2,7 +2,7 @@ import { addressOf, type ClusterShape, type MachineShape } from '../../core/worl
 import type { Endpoint } from './endpoint.ts';
 import { FAULT_CHAINS, Lab } from './lab.ts';
 
-/** Controls the emulated lab in test/lab/vm, whose machines have systemd, IPVS and a lesson's own names and networks. */
+/** Controls the emulated lab in test/real/lab/vm, whose machines have systemd, IPVS and a lesson's own names and networks. */
 export class VmLab extends Lab {
 	override readonly slowness = 4;
 	protected override readonly registry = '198.18.0.1';

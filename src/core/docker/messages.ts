@@ -2,7 +2,7 @@ import type { ErrorRewrite } from '../era/rows.ts';
 
 /**
  * Rules that rewrite Docker 28.2's error messages for other versions. Recorded from clients 29.5.2, 20.10.24, 19.03.13
- * and 1.12.3 (test/conformance).
+ * and 1.12.3 (test/real/conformance/scripts).
  */
 export const MESSAGES: readonly ErrorRewrite[] = [
 	{

@@ -4,6 +4,6 @@
  *
  * Choose a new name, such as the package's version, whenever the same inputs can lead to another result. Keep it for
  * comments, renames and moves, and never reuse an old one. The lesson tests fail if a trace changes under the same name
- * (test/lessons/traces.txt).
+ * (test/course/traces.txt).
  */
 export const SIMULATION_NAME = '1.22.0-2';

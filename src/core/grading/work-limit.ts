@@ -12,7 +12,7 @@ export interface WorkLimit {
 
 /**
  * The default limits. For comparison, 72 virtual hours take 45 million events in the course's busiest cluster, and 93
- * million in the lesson with the most test runs. Measured by test/harness/bench/replay-work.ts.
+ * million in the lesson with the most test runs. Measured by test/support/bench/replay-work.ts.
  */
 export const WORK_LIMIT: WorkLimit = { events: 150_000_000, attemptMs: 7 * DAY_MS, totalMs: 28 * DAY_MS };
 export const NO_WORK_LIMIT: WorkLimit = { events: Infinity, attemptMs: Infinity, totalMs: Infinity };

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { answerDueAt } from '../../../src/app/catalog/answer-due.ts';
 import { answerKey } from '../../../src/classroom/progress/progress.ts';
 import { checksOf, predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
-import { courseLesson } from '../../lessons/course.ts';
+import { guidedLessons } from '../../course/guided.ts';
+import { courseLesson } from '../../course/course.ts';
 
 test('a step is over once the results of its predictions have been shown', () => {
 	const { files } = guidedLessons();

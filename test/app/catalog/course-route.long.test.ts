@@ -11,7 +11,7 @@ import { withSideTrips } from '../../../src/app/catalog/site-index.ts';
 import { courseOf } from '../../../src/app/storage/progress/learner.ts';
 import { answerKey, type Progress } from '../../../src/classroom/progress/progress.ts';
 import { courseEntries, inOrder } from '../../../src/site/lesson-files.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
 
 const lessons = COURSE.files.filter(({ language }) => language === 'en').map(courseLesson);
 const ids = inOrder(

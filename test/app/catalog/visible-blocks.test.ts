@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { checksOf, predictionsOf, type Block, type Step } from '../../../src/core/lesson/lesson-types.ts';
 import { visibleBlocks } from '../../../src/app/catalog/visible-blocks.ts';
 import { answerKey } from '../../../src/classroom/progress/progress.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
-import { courseLesson } from '../../lessons/course.ts';
+import { guidedLessons } from '../../course/guided.ts';
+import { courseLesson } from '../../course/course.ts';
 
 const { files } = guidedLessons();
 const steps: Step[] = files.flatMap((file) => courseLesson(file).steps);

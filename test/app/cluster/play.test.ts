@@ -22,7 +22,7 @@ import type { Move } from '../../../src/core/view/move.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { demo } from '../../../src/languages/en/demo.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
-import { Typist } from '../../harness/typist.ts';
+import { Typist } from '../../support/typist.ts';
 import { layoutProblems } from './diagrams/replicas-problems.ts';
 
 const fence = (kind: string, ...lines: string[]): string => ['```' + kind, ...lines, '```', ''].join('\n');

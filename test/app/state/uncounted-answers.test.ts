@@ -6,7 +6,7 @@ import { talliesOf } from '../../../src/classroom/table/answers.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { commandsOf, predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
 import { Guided } from './guided.ts';
 
 const TEXT = `---

@@ -12,8 +12,8 @@ import { withoutSizeMarks } from '../../../src/core/shell/terminal/size-mark.ts'
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
-import { byTier } from '../../tiers.ts';
+import { guidedLessons } from '../../course/guided.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 const LIVES = [

@@ -8,7 +8,7 @@ import { isProgress } from '../../../src/classroom/progress/progress.ts';
 import { readRecording, type Recording } from '../../../src/core/world/recording.ts';
 import { TestBox } from './box.ts';
 
-const RECORDINGS = new URL('../../testdata/recordings/', import.meta.url);
+const RECORDINGS = new URL('../../support/data/recordings/', import.meta.url);
 const textOf = (name: string): string => {
 	const file = JSON.parse(readFileSync(new URL(`${name}.json`, RECORDINGS), 'utf8')) as { recording: unknown };
 	return JSON.stringify(file.recording);
@@ -81,7 +81,7 @@ describe('data stored by an older version', () => {
 	});
 
 	it("is fully migrated from a dump of that version's real storage", () => {
-		const stored = readFileSync(new URL('../../testdata/storage-1.json', import.meta.url), 'utf8');
+		const stored = readFileSync(new URL('../../support/data/storage-1.json', import.meta.url), 'utf8');
 		const box = new TestBox(JSON.parse(stored) as Record<string, string>);
 		const old = readRecording(JSON.parse(box.texts.get('swarmlab.sandbox')!) as string);
 		const storage = new PageStorage(() => box);

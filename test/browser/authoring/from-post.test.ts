@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { checksOf } from '../../../src/core/lesson/lesson-types.ts';
-import { serveStatic } from '../../harness/static-site.ts';
+import { serveStatic } from '../../support/static-site.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { Learner } from '../lessons/learner.ts';
@@ -17,7 +17,7 @@ import { waitForMachines } from '../support/waits.ts';
 
 const MANUAL = readFileSync('docs/reference/lesson-from.md', 'utf8');
 const COMMAND = resolve('src/cli/swarmlab.mjs');
-const POSTS = 'test/testdata/posts';
+const POSTS = 'test/support/data/posts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-from-post-'));
 afterAll(() => rmSync(root, { recursive: true }));

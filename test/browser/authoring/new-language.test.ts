@@ -9,7 +9,7 @@ import { dump, load } from 'js-yaml';
 import { afterAll, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { hasLesson } from '../../../src/site/find-lessons.ts';
-import { IS_FULL } from '../../tiers.ts';
+import { IS_FULL } from '../../support/tiers.ts';
 import { useSite } from '../support/site.ts';
 
 const TAG = 'en-XA';

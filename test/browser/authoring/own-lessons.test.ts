@@ -39,7 +39,7 @@ const site = useSite(async () => {
 	writeFileSync(join(lessons, 'shop/en.md'), lesson('Open a shop', 'A zebra keeps it: ![A small icon](icon.png)'));
 	cpSync('public/favicon-32.png', join(lessons, 'shop/icon.png'));
 	writeFileSync(join(lessons, 'tavern/zh-CN.md'), lesson('开一家酒馆', '还没有英文版。'));
-	cpSync('test/testdata/lessons/with-files', join(lessons, 'with-files'), { recursive: true });
+	cpSync('test/support/data/lessons/with-files', join(lessons, 'with-files'), { recursive: true });
 	const { code, stderr } = await swarmlab('site', lessons, '--out', join(root, 'public/deep/down'));
 	expect(stderr).toBe('');
 	expect(code).toBe(0);

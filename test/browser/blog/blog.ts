@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
-import { TYPES } from '../../harness/static-site.ts';
+import { TYPES } from '../../support/static-site.ts';
 
 /** A test server and its request log. */
 export interface Served {

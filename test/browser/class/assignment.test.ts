@@ -4,7 +4,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { readPlan, writePlan, type ClassPlan } from '../../../src/classroom/class-plan.ts';
 import { formatAction, solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { handedIn, Typist } from '../../harness/typist.ts';
+import { handedIn, Typist } from '../../support/typist.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { incident as incidentWords } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -198,7 +198,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 			'cleo.json': cleos.replace('"assisted":["init"]', '"assisted":[]'),
 			'dan.json': anas.replace('Ana Lima', 'Dan'),
 			'eva.json': handedIn(plan, 'Eva', []).slice(0, -9),
-			'old.json': readFileSync('test/promises/0.2.0/progress/chinese.json', 'utf8')
+			'old.json': readFileSync('test/stored/0.2.0/progress/chinese.json', 'utf8')
 		},
 		6
 	);

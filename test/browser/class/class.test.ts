@@ -17,7 +17,7 @@ import { confirmLearner } from '../support/visit.ts';
 import { waitForAnimations, waitForPage } from '../support/waits.ts';
 import { fromMenu } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 
@@ -27,7 +27,7 @@ interface GivenFile {
 }
 
 /** A version 0.1.0 progress file with all lessons completed. The other learners' progress is a subset of it. */
-const COMPLETE = readProgressFile(readFileSync('test/testdata/progress.json', 'utf8'))!;
+const COMPLETE = readProgressFile(readFileSync('test/support/data/progress.json', 'utf8'))!;
 const LESSONS = ['quick-start-swarm', 'access-mesh', 'access-updates'];
 
 /** Builds the progress of a learner who has done the first `steps` steps, and viewed the solution of every seventh. */

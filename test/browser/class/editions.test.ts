@@ -10,8 +10,8 @@ import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
 import { SIMULATION_NAME } from '../../../src/core/grading/simulation-name.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
-import { fixture, LINKS } from '../../promises/fixtures-0.3.0.ts';
-import { asAnUpdate, rewriteFirstLesson } from '../../promises/rewritten-lesson.ts';
+import { fixture, LINKS } from '../../stored/fixtures-0.3.0.ts';
+import { asAnUpdate, rewriteFirstLesson } from '../../stored/rewritten-lesson.ts';
 import { enterTerminal, shows, textOf, typeLine, useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 

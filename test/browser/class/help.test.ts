@@ -4,7 +4,7 @@ import { it } from 'vitest';
 import { readHelpFile, writeHelpFile } from '../../../src/classroom/help-file.ts';
 import { DAY_MS } from '../../../src/core/world/recording.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
-import { fixture } from '../../promises/fixtures-1.7.0.ts';
+import { fixture } from '../../stored/fixtures-1.7.0.ts';
 import { useSite } from '../support/site.ts';
 import { trackWorkerCalls } from '../support/worker.ts';
 import { openRoom, says } from './room.ts';

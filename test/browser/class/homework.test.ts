@@ -9,7 +9,7 @@ import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { incident } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { spawnSwarmlab } from '../../cli/swarmlab.ts';
-import { EXPECTED, fixture, LINKS, readFixture } from '../../promises/fixtures-1.7.0.ts';
+import { EXPECTED, fixture, LINKS, readFixture } from '../../stored/fixtures-1.7.0.ts';
 import { axe, enterTerminal, prompted, shows, textOf, typeLine, useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 import { openRoom, press, says } from './room.ts';

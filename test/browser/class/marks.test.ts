@@ -4,7 +4,7 @@ import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import type { ClassPlan } from '../../../src/classroom/class-plan.ts';
 import { DAY_MS } from '../../../src/core/world/recording.ts';
-import { handedIn, Typist, withPause } from '../../harness/typist.ts';
+import { handedIn, Typist, withPause } from '../../support/typist.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';

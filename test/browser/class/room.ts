@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright';
 import { expect, onTestFinished } from 'vitest';
 import { startClass, type RunningClass } from '../../cli/class/running.ts';
-import { launchBrowser } from '../../harness/install/browser.ts';
+import { launchBrowser } from '../../support/install/browser.ts';
 import { TEST_FLAGS } from '../support/chromium.ts';
 import type { Site } from '../support/site.ts';
 import { throttled, WAIT_TIMEOUT_MS } from '../support/waits.ts';

@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { projector } from '../../../src/languages/en/class/projector.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 import { axe, useSite } from '../support/site.ts';
 import { clickUntil, openRoom, press, says } from './room.ts';
 

@@ -5,7 +5,7 @@ import { stepFiles as en } from '../../../src/languages/en/step-files.ts';
 import { stepFiles as zhCN } from '../../../src/languages/zh-CN/step-files.ts';
 import { picture } from '../../../src/languages/zh-CN/picture.ts';
 import { axe, useSite } from '../support/site.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 

@@ -8,7 +8,7 @@ import { essayPageName } from '../../../src/site/essay/page-name.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
 import { axe, isComplaint, tabTo, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite();
 const essays = readLessons(['lessons/how-swarm-works']).essays.map(({ lesson }) => lesson);

@@ -15,7 +15,7 @@ import { downloadPicture } from '../support/picture-dialog.ts';
 import { axe, shows, textOf, useSite } from '../support/site.ts';
 import { waitForPage, waitForFrames } from '../support/waits.ts';
 
-const FOLDER = 'test/testdata/lessons/with-figures';
+const FOLDER = 'test/support/data/lessons/with-figures';
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-figures-'));
 afterAll(() => rmSync(root, { recursive: true }));
 const site = useSite(async () => {

@@ -11,13 +11,13 @@ import { search as enSearch } from '../../../src/languages/en/search.ts';
 import { search as zhSearch } from '../../../src/languages/zh-CN/search.ts';
 import { film as filmWords } from '../../../src/languages/en/film.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
-import { incidents } from '../../lessons/incidents/incidents.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
+import { incidents } from '../../course/incidents/incidents.ts';
 import { axe, isFocused, startSandbox, useSite } from '../support/site.ts';
 import { waitForAnimations, waitVirtual } from '../support/waits.ts';
 import { clusterChip, openExtra } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 

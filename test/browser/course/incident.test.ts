@@ -4,11 +4,11 @@ import { incident as en } from '../../../src/languages/en/incident.ts';
 import { page as enPage } from '../../../src/languages/en/page.ts';
 import { incident as zh } from '../../../src/languages/zh-CN/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
-import { isChosen } from '../../lessons/chosen.ts';
-import { incidents } from '../../lessons/incidents/incidents.ts';
+import { isChosen } from '../../course/chosen.ts';
+import { incidents } from '../../course/incidents/incidents.ts';
 import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 /** In this variant, the stack is called acme and allows one replica per node. */

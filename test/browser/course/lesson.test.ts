@@ -6,8 +6,8 @@ import { Learner, type DiagramKey } from '../lessons/learner.ts';
 import { solve } from '../lessons/solve.ts';
 import { axe, screen, tabTo, useSite } from '../support/site.ts';
 import { stepLabels } from '../support/steps.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
-import { byTier } from '../../tiers.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 const lesson: Lesson = courseLesson(

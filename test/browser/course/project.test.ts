@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { page as t } from '../../../src/languages/en/page.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
 import { enterTerminal, inTerminal, shows, typeLine, useSite } from '../support/site.ts';
 import { openSteps } from '../support/steps.ts';
 

@@ -6,7 +6,7 @@ import { inTerminal, isFocused, screen, useSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
 import { waitForPanes, waitForPage } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite();
 

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { axe, inTerminal, startSandbox, tabTo, useSite } from '../support/site.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 const REPLICAS = byTier(700, 1000);

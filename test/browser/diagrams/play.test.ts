@@ -8,7 +8,7 @@ import { demo } from '../../../src/languages/en/demo.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
 import { web } from '../../../src/languages/en/web.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 import { axe, prompted, shows, startSandbox, useSite } from '../support/site.ts';
 import { centre, PHONE, slowTap, TABLET } from '../support/touch.ts';
 import { pauseClock, waitForMachines } from '../support/waits.ts';

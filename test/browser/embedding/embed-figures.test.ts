@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, inject, it, onTestFinished } fr
 import { figure as en } from '../../../src/languages/en/figure.ts';
 import { figureFrame } from '../../../src/languages/en/figure-frame.ts';
 import { figure as zh } from '../../../src/languages/zh-CN/figure.ts';
-import { serveStatic } from '../../harness/static-site.ts';
+import { serveStatic } from '../../support/static-site.ts';
 import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { downloadPicture } from '../support/picture-dialog.ts';
 import { DIST, isComplaint, textOf, picture } from '../support/site.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
-import { serveStatic } from '../../harness/static-site.ts';
+import { serveStatic } from '../../support/static-site.ts';
 import { drillPage } from '../../../src/languages/en/drill-page.ts';
 import { incident } from '../../../src/languages/en/incident.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';

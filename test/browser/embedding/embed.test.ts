@@ -13,7 +13,7 @@ import { axe, DIST, isComplaint, OUTPUT, picture } from '../support/site.ts';
 import { waitForMachines, throttled } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
 const POSTS = {

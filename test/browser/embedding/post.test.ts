@@ -2,7 +2,7 @@
 import type { Browser, FrameLocator, Locator, Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { stepEmbedCode } from '../../../src/app/page/share/embed-code.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { collisions, textPositions } from '../blog/post-layout.ts';
 import { ALL_BROWSERS } from '../engines/browsers.ts';

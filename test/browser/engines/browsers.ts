@@ -1,5 +1,5 @@
-import { hasWebKit } from '../../harness/install/firefox-webkit.ts';
-import { byTier } from '../../tiers.ts';
+import { hasWebKit } from '../../support/install/firefox-webkit.ts';
+import { byTier } from '../../support/tiers.ts';
 import { startChromium } from './chromium.ts';
 import { startFirefox } from './firefox.ts';
 import type { Visitor } from './visitor.ts';

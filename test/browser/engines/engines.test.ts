@@ -3,12 +3,12 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { serveStatic, type StaticSite } from '../../harness/static-site.ts';
+import { serveStatic, type StaticSite } from '../../support/static-site.ts';
 import { Firefox } from './firefox.ts';
 import type { Visitor } from './visitor.ts';
 import { DIST, OUTPUT } from '../support/site.ts';
 import { ALL_BROWSERS } from './browsers.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 let site: StaticSite;
 beforeAll(async () => {

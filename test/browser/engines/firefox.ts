@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findFirefox } from '../../harness/install/firefox-webkit.ts';
+import { findFirefox } from '../../support/install/firefox-webkit.ts';
 import { WebDriver, type Command, type Connection } from './webdriver.ts';
 
 /**

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findWebKit } from '../../harness/install/firefox-webkit.ts';
+import { findWebKit } from '../../support/install/firefox-webkit.ts';
 import { WebDriver, type Command, type Connection } from './webdriver.ts';
 
 /** Starts WebKitGTK's MiniBrowser on a virtual display. Safari has the same engine. */

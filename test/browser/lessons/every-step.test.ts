@@ -11,12 +11,12 @@ import { beside, serveSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
 import { waitForPanes } from '../support/waits.ts';
 import { chooseDiagram, chooseLanguage } from '../support/workspace.ts';
-import { byTier, SAMPLES } from '../../tiers.ts';
-import { isChosen } from '../../lessons/chosen.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
+import { byTier, SAMPLES } from '../../support/tiers.ts';
+import { isChosen } from '../../course/chosen.ts';
+import { guidedLessons } from '../../course/guided.ts';
 import { PhoneLearner } from './phone-learner.ts';
 import { addressOf, solve } from './solve.ts';
-import { courseLesson } from '../../lessons/course.ts';
+import { courseLesson } from '../../course/course.ts';
 
 const site = serveSite();
 

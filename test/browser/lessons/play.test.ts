@@ -8,13 +8,13 @@ import { load as loadYaml } from 'js-yaml';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { beside, serveSite } from '../support/site.ts';
 import { openSteps } from '../support/steps.ts';
-import { SAMPLES } from '../../tiers.ts';
-import { isChosen } from '../../lessons/chosen.ts';
+import { SAMPLES } from '../../support/tiers.ts';
+import { isChosen } from '../../course/chosen.ts';
 import { Learner } from './learner.ts';
 import { addressOf, solve } from './solve.ts';
 import { expectDiagramClaims, inLanguage, type Claims } from './diagram-claims.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
-import { courseLesson } from '../../lessons/course.ts';
+import { guidedLessons } from '../../course/guided.ts';
+import { courseLesson } from '../../course/course.ts';
 
 const site = serveSite();
 const { files } = guidedLessons();

@@ -23,7 +23,7 @@ import { readLessons } from '../../../src/site/read-lessons.ts';
 import { writeSite } from '../../../src/site/write-site.ts';
 import { LITTLE_MOTION } from '../support/shared-browser.ts';
 import { shortenFileList } from '../support/short-file-list.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const NOTE = '.page > .note';
 

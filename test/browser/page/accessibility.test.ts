@@ -16,7 +16,7 @@ import {
 import { showPane } from '../support/touch.ts';
 import { listenTo, waitForLayout } from '../support/waits.ts';
 import { skipStep, showHint } from '../support/workspace.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 

@@ -3,7 +3,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it } from 'vitest';
-import { launchBrowser } from '../../harness/install/browser.ts';
+import { launchBrowser } from '../../support/install/browser.ts';
 import { serveSite } from '../support/site.ts';
 import { throttled } from '../support/waits.ts';
 

@@ -8,7 +8,7 @@ import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } f
 import { showPane } from '../support/touch.ts';
 import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 

@@ -9,7 +9,7 @@ import { filesIn } from '../../../src/site/file-list.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { DIST, useSite } from '../support/site.ts';
 import { version } from '../../../package.json';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 const read = (name: string): string => readFileSync(join(DIST, name), 'utf8');

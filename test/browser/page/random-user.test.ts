@@ -7,7 +7,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { drillPage as zhDrill } from '../../../src/languages/zh-CN/drill-page.ts';
 import { incident as zhIncident } from '../../../src/languages/zh-CN/incident.ts';
 import { page as zh } from '../../../src/languages/zh-CN/page.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 import { RandomUser } from '../support/random-user.ts';
 import { useSite } from '../support/site.ts';
 

@@ -6,7 +6,7 @@ import { screen, startSandbox, useSite } from '../support/site.ts';
 import { centre, dragFinger, PHONE, TABLET } from '../support/touch.ts';
 import { pauseClock, waitVirtual } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { TYPES } from '../../harness/static-site.ts';
+import { TYPES } from '../../support/static-site.ts';
 import { DIST, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';

@@ -2,7 +2,7 @@
 //   npx tsx test/browser/pictures/attention.ts [BUILT_SITE_OR_URL [LESSON/STEP…]]
 // NAMES=1 lists the controls, and PICTURES=FOLDER saves screenshots. WINDOW=1024x768, LOCALE=zh-CN and THEME=dark change the page.
 import { join, resolve } from 'node:path';
-import { KEEP_NAMES, launchChromium, serveStatic } from '../../harness/static-site.ts';
+import { KEEP_NAMES, launchChromium, serveStatic } from '../../support/static-site.ts';
 import { comeToRest, measureAttention } from '../support/attention.ts';
 import { openRecording, recordingAtPuzzle } from '../support/recordings.ts';
 

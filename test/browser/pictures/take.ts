@@ -8,7 +8,7 @@ import { holds } from '../../../src/core/lesson/expressions/evaluate.ts';
 import { learnerStartIndex, MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
-import { KEEP_NAMES, launchChromium, serveStatic } from '../../harness/static-site.ts';
+import { KEEP_NAMES, launchChromium, serveStatic } from '../../support/static-site.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { SITUATIONS, type Situation } from './situations.ts';
 import { openRecording } from '../support/recordings.ts';

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { EXPECTED, readFixture } from '../../promises/fixtures.ts';
+import { EXPECTED, readFixture } from '../../stored/fixtures.ts';
 import { textOf, useSite } from '../support/site.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { waitForPage } from '../support/waits.ts';

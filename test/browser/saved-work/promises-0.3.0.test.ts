@@ -19,7 +19,7 @@ import {
 	summaryOf,
 	type Summary,
 	type WithFile
-} from '../../promises/fixtures-0.3.0.ts';
+} from '../../stored/fixtures-0.3.0.ts';
 import { screen, textOf, useSite } from '../support/site.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { filesIn } from '../../../src/site/file-list.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
-import { serveStatic } from '../../harness/static-site.ts';
-import { EXPECTED, LINKS, readFixture } from '../../promises/fixtures-1.7.0.ts';
+import { serveStatic } from '../../support/static-site.ts';
+import { EXPECTED, LINKS, readFixture } from '../../stored/fixtures-1.7.0.ts';
 import { useSite } from '../support/site.ts';
 import { expectWorld } from './expect-world.ts';
 

@@ -7,9 +7,9 @@ import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { classTexts } from '../../../src/languages/en/class.ts';
 import { startClass } from '../../cli/class/running.ts';
 import { spawnSwarmlab } from '../../cli/swarmlab.ts';
-import { serveStatic } from '../../harness/static-site.ts';
-import { rowsLike } from '../../promises/fixtures-0.3.0.ts';
-import { EXPECTED, fixture, LINKS, readFixture } from '../../promises/fixtures-9d972808.ts';
+import { serveStatic } from '../../support/static-site.ts';
+import { rowsLike } from '../../stored/fixtures-0.3.0.ts';
+import { EXPECTED, fixture, LINKS, readFixture } from '../../stored/fixtures-9d972808.ts';
 import { textOf, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 

@@ -5,7 +5,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { readRecording, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { writeProgressFile } from '../../../src/classroom/progress/progress-file.ts';
-import { OLD_ENCODINGS, WAYS } from '../../saved-ways.ts';
+import { OLD_ENCODINGS, WAYS } from '../../support/saved-ways.ts';
 import { waitVirtual, pauseClock, waitForLayout, waitForFrames } from '../support/waits.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
 import { fromMenu } from '../support/workspace.ts';

@@ -10,13 +10,13 @@ import { createRng } from '../../../src/core/sim/rng.ts';
 import { isNoise, type TracedEvent } from '../../../src/core/sim/trace.ts';
 import { readRecording, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { commandLine } from '../../harness/fuzz/command-lines.ts';
-import { createStage, type StageEra } from '../../harness/fuzz/stage.ts';
+import { commandLine } from '../../real/fuzz/command-lines.ts';
+import { createStage, type StageEra } from '../../real/fuzz/stage.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { useSite } from '../support/site.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
-import { byTier } from '../../tiers.ts';
+import { guidedLessons } from '../../course/guided.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite();
 const { files, course } = guidedLessons();

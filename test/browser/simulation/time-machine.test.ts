@@ -8,7 +8,7 @@ import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 import { pauseClock, waitForPage, waitVirtual } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 

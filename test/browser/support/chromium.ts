@@ -1,7 +1,7 @@
 import { chromium } from 'playwright';
 import type { TestProject } from 'vitest/node';
-import { CHROMIUM_FLAGS, withFirstBrowser } from '../../harness/install/browser.ts';
-import { byTier } from '../../tiers.ts';
+import { CHROMIUM_FLAGS, withFirstBrowser } from '../../support/install/browser.ts';
+import { byTier } from '../../support/tiers.ts';
 
 declare module 'vitest' {
 	interface ProvidedContext {

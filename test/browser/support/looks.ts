@@ -1,4 +1,4 @@
-import { IS_FULL } from '../../tiers.ts';
+import { IS_FULL } from '../../support/tiers.ts';
 
 /**
  * Returns the widths to test for a theme and a locale: all of them in a full run, and otherwise every second one. The halves

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright';
 import { Rng } from '../../core/raft/rng.ts';
-import { COURSE } from '../../lessons/course.ts';
+import { COURSE } from '../../course/course.ts';
 import { textOf } from './site.ts';
 import { waitForPage, waitForFrames, waitForLayout } from './waits.ts';
 

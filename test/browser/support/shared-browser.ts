@@ -2,7 +2,7 @@ import { chromium, type Browser } from 'playwright';
 import { inject } from 'vitest';
 // Declares the type of `inject('chromium')`.
 import type {} from './chromium.ts';
-import { byTier, IS_FULL } from '../../tiers.ts';
+import { byTier, IS_FULL } from '../../support/tiers.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
 export type Motion = 'reduce' | 'no-preference';

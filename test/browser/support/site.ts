@@ -5,9 +5,9 @@ import type { Browser, BrowserContextOptions, ConsoleMessage, Download, Locator,
 import { afterAll, afterEach, beforeAll, expect, type TestContext } from 'vitest';
 // Declares the type of window.swarmlab for all browser tests.
 import type {} from '../../../src/app/api/window-swarmlab.ts';
-import { serveStatic, type StaticSite } from '../../harness/static-site.ts';
+import { serveStatic, type StaticSite } from '../../support/static-site.ts';
 import { waitForPanes, waitForPage, throttled, waitForAnimations } from './waits.ts';
-import { IS_FULL } from '../../tiers.ts';
+import { IS_FULL } from '../../support/tiers.ts';
 import { connectToChromium, LITTLE_MOTION, type Motion } from './shared-browser.ts';
 
 /** The folder of the built site. Set $SWARMLAB_DIST to override it. */

@@ -1,4 +1,4 @@
-// Tests the page of `swarmlab connect`, with simulated engines. test/cli/real/connect-page.ts tests it with real ones.
+// Tests the page of `swarmlab connect`, with simulated engines. test/real/lab/checks/connect-page.ts tests it with real ones.
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { showSwarm } from '../../../src/cli/connect/command.ts';

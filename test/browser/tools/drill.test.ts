@@ -7,7 +7,7 @@ import { drillPage as zh } from '../../../src/languages/zh-CN/drill-page.ts';
 import { axe, enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
-const stack = (name: string): string => readFileSync(`test/testdata/drill/${name}`, 'utf8');
+const stack = (name: string): string => readFileSync(`test/support/data/drill/${name}`, 'utf8');
 
 async function choose(page: Page, button: string, files: Record<string, string>): Promise<void> {
 	const choosing = page.waitForEvent('filechooser');

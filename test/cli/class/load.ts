@@ -1,6 +1,6 @@
 // Load-tests `swarmlab class` on loopback: npx tsx test/cli/class/load.ts [LEARNERS] [SECONDS]
 // Simulated learners connect with the page's client code. The teacher uses the real page in Chromium.
-import { launchBrowser } from '../../harness/install/browser.ts';
+import { launchBrowser } from '../../support/install/browser.ts';
 import { playClass } from './play-class.ts';
 
 const [learners = 200, seconds = 600] = process.argv.slice(2).map(Number);

@@ -2,11 +2,11 @@ import * as fc from 'fast-check';
 import { gzipSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { writeTar } from '../../../src/core/formats/tar.ts';
-import { handedIn, Typist } from '../../harness/typist.ts';
+import { handedIn, Typist } from '../../support/typist.ts';
 import { markTexts as t } from '../../../src/languages/en/class/marks.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { downloadOf, LAYOUTS, marksFor, PLAN, zipOf, type Files, type Layout } from './platforms.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const { files, course } = findLessons(['lessons/first-swarm']);
 const lesson = readLesson(files[0]!, course);

@@ -69,10 +69,10 @@ describe('lesson lint', () => {
 	});
 
 	it('says what to do with a post', async () => {
-		const { code, stdout, stderr } = await swarmlab('lesson', 'lint', 'test/testdata/posts/own-swarm.md');
+		const { code, stdout, stderr } = await swarmlab('lesson', 'lint', 'test/support/data/posts/own-swarm.md');
 		expect(code).toBe(1);
 		expect(stderr).toContain('own-swarm.md:1: ');
-		expect(stdout).toContain('swarmlab lesson from test/testdata/posts/own-swarm.md');
+		expect(stdout).toContain('swarmlab lesson from test/support/data/posts/own-swarm.md');
 	});
 
 	it.each(['one/en.md', 'two/zh-CN.md', 'my draft.md'])('takes %s alone, with the usual fences', async (name) => {

@@ -41,7 +41,7 @@ it.each<Case>([
 	['unfenced-commands', /3 commands[^]*kiosk.running == 1[^]*kiosk.running == 3/, /^- docker/m],
 	['wrong-machine', /:14: .* fails on wrk1[^]*wrk1\$ docker service ls/, /tried/]
 ])('%s.md has the outcome that it describes', async (name, has, lacks) => {
-	const result = await convert(readFileSync(`test/field/posts/${name}.md`, 'utf8'));
+	const result = await convert(readFileSync(`test/real/field/posts/${name}.md`, 'utf8'));
 	expect(result).toMatch(has);
 	expect(result).not.toMatch(lacks);
 });

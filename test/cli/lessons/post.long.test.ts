@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readTranscript } from '../../../src/cli/lessons/post/transcript.ts';
 import { swarmlab } from '../swarmlab.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
-const POSTS = 'test/testdata/posts';
+const POSTS = 'test/support/data/posts';
 /** The number of seeds to test each lesson with. Set POST_SEEDS=32 to match the CLI's default. */
 const SEEDS = process.env['POST_SEEDS'] ?? '1';
 
@@ -40,7 +40,7 @@ describe('posts in different styles', { timeout: 300_000 }, () => {
 			const text = readFileSync(join(POSTS, name), 'utf8');
 			const { code, said, lesson, out } = await convert(text);
 			expect(code, said).toBe(0);
-			await expect(`${said}\n${lesson}`).toMatchFileSnapshot(`../../testdata/posts/${name.replace('.md', '.txt')}`);
+			await expect(`${said}\n${lesson}`).toMatchFileSnapshot(`../../support/data/posts/${name.replace('.md', '.txt')}`);
 			expect((await swarmlab('lesson', 'test', '--seeds', SEEDS, out)).stdout).toContain(' 0 problems found');
 			for (const encoding of byTier<BufferEncoding[]>(['utf16le'], ['utf8', 'utf16le']))
 				expect(await convert(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, encoding), '1')).toMatchObject({

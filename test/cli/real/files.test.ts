@@ -14,7 +14,7 @@ import { singleQuoted } from '../../../src/core/formats/shell-quote.ts';
 const home = mkdtempSync(join(tmpdir(), 'swarmlab-home-'));
 afterAll(() => rmSync(home, { recursive: true }));
 
-const { lesson } = readLessons(['test/testdata/lessons/with-files']).lessons[0]!;
+const { lesson } = readLessons(['test/support/data/lessons/with-files']).lessons[0]!;
 
 test("files go into the user's home folder, and never destroy an existing file", { tags: 'gnu' }, async () => {
 	const swarm: Pick<RealSwarm, 'machines' | 'view' | 'shell'> = {

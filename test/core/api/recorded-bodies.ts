@@ -1,9 +1,9 @@
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import { capabilitiesOf } from '../../../src/core/era/capabilities.ts';
 import type { Era } from '../../../src/core/era/era.ts';
-import { recordingsIn, linesOf } from '../../harness/replay/recording-files.ts';
+import { recordingsIn, linesOf } from '../../real/replay/recording-files.ts';
 
-/** The Docker version that produced test/recordings. */
+/** The Docker version that produced test/real/recordings. */
 export const recordedEra: Era = {
 	...v28_2,
 	id: '20.10',

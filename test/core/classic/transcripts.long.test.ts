@@ -1,8 +1,8 @@
-// Compares the output of standalone Swarm with the transcripts in test/testdata/classic, which were checked against Swarm's
+// Compares the output of standalone Swarm with the transcripts in test/support/data/classic, which were checked against Swarm's
 // source (v0.1.0-rc1, v1.2.5). REWRITE=1 regenerates them.
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { runDataFile } from '../../datadriven.ts';
+import { runDataFile } from '../../support/datadriven.ts';
 import { Transcript } from '../world/transcript.ts';
 
 const FILES = {
@@ -15,7 +15,7 @@ const FILES = {
 describe('transcripts', () => {
 	test.each(Object.entries(FILES))('%s: %s', (name) => {
 		const transcript = new Transcript();
-		const path = fileURLToPath(new URL(`../../testdata/classic/${name}`, import.meta.url));
+		const path = fileURLToPath(new URL(`../../support/data/classic/${name}`, import.meta.url));
 		const { count, differences } = runDataFile(path, (input) => transcript.run(input));
 		console.log(`${name}: ${count} cases`);
 		expect(differences.join('\n')).toBe('');

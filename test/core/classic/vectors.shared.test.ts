@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { runTopic } from '../../harness/vectors/files.ts';
-import { sharedPath } from '../../harness/reference/shared-path.ts';
+import { runTopic } from '../../real/vectors/files.ts';
+import { sharedPath } from '../../real/reference/shared-path.ts';
 
 /** The minimum number of vectors per topic, so that a truncated file can't go unnoticed. */
 const TOPICS: readonly (readonly [string, number])[] = [

@@ -13,8 +13,8 @@ import { playNow } from '../../../src/core/lesson/run/player.ts';
 import { Knowledge } from '../../../src/core/redaction/setup/scan.ts';
 import { withWholeFiles } from '../../../src/core/world/file-inputs.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
-import { byTier } from '../../tiers.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
+import { byTier } from '../../support/tiers.ts';
 import { createWorld, leaksIn } from './learner.ts';
 
 /** Returns the passwords in a lesson's solutions, without the swarm's own keys. */

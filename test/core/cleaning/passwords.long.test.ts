@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withWholeFiles } from '../../../src/core/world/file-inputs.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 import { clean, everythingIn, expectCleaned, leaksIn, Learner } from './learner.ts';
 import { PROMPT_TYPISTS, PROMPT_WAYS, TYPISTS, WAYS } from './ways.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { runGoldens } from '../../harness/vectors/docker/golden.ts';
-import { sharedPath } from '../../harness/reference/shared-path.ts';
+import { runGoldens } from '../../real/vectors/docker/golden.ts';
+import { sharedPath } from '../../real/reference/shared-path.ts';
 
 test("our output matches docker/cli's golden files for the same inputs", () => {
 	const topics = runGoldens(sharedPath('reference', 'cli-golden'));

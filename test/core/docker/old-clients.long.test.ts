@@ -1,7 +1,7 @@
 // Tests that the clients 1.12.0-rc1, 1.12.3, 19.03 and 20.10 print what the real ones printed. The real clients ran the
-// scripts in test/conformance/eras against engines of the same version, and ours gets the same responses.
+// scripts in test/real/conformance/scripts/eras against engines of the same version, and ours gets the same responses.
 // To record again:
-// `PATH=/with/docker-19.03:$PATH npx --no-install swarmlab conformance --era 19.03 --record test/conformance/eras/19.03 FILE…`
+// `PATH=/with/docker-19.03:$PATH npx --no-install swarmlab conformance --era 19.03 --record test/real/conformance/scripts/eras/19.03 FILE…`
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ApiHandler, ApiResponse } from '../../../src/core/api/wire/http.ts';
@@ -10,11 +10,11 @@ import type { EraId } from '../../../src/core/era/era.ts';
 import { Files } from '../../../src/core/sim/fs/files.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
 import type { Sim } from '../../../src/core/sim/sim.ts';
-import { parseRecorded, type Exchange } from '../../harness/conformance/recorded-command.ts';
+import { parseRecorded, type Exchange } from '../../real/conformance/recorded-command.ts';
 import { runDocker } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 
-const CORPUS = new URL('../../conformance/eras/', import.meta.url);
+const CORPUS = new URL('../../real/conformance/scripts/eras/', import.meta.url);
 
 /** Commands whose output is known to differ, each with the reason. */
 const DIFFERENT: readonly (readonly [era: string, commands: RegExp, why: string])[] = [

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ApiHandler, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import { Files } from '../../../src/core/sim/fs/files.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
-import { withoutLoginWarning } from '../../harness/login-warning.ts';
+import { withoutLoginWarning } from '../../support/login-warning.ts';
 import { ALL_CASES } from './real-client/all-cases.ts';
 import { decodedAuth, withTimes, type Answer, type Case, type RecordedRun } from './real-client/cases.ts';
 import { runDocker } from './replay.ts';

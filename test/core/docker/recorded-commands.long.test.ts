@@ -1,4 +1,4 @@
-// Tests our docker client by running each command in test/recordings against the recorded engine responses. Our client's
+// Tests our docker client by running each command in test/real/recordings against the recorded engine responses. Our client's
 // stdout, stderr and exit code must match the real client's byte for byte.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

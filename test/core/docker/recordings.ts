@@ -1,5 +1,5 @@
-// Loads the docker commands that were recorded on a real swarm (test/recordings).
-import { recordingsIn, linesOf } from '../../harness/replay/recording-files.ts';
+// Loads the docker commands that were recorded on a real swarm (test/real/recordings).
+import { recordingsIn, linesOf } from '../../real/replay/recording-files.ts';
 
 export interface Exchange {
 	ms: number;

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { sleep } from '../../../src/core/sim/process.ts';
-import { readCases, runDataFile } from '../../datadriven.ts';
+import { readCases, runDataFile } from '../../support/datadriven.ts';
 import type { Canned } from './canned-engine.ts';
 import { outcomeText, parseCase } from './compose/case-input.ts';
 import { REAL_DOCKER, runRealClient, type ClientOutcome } from './real-client.ts';

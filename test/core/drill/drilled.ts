@@ -5,7 +5,7 @@ import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import '../../../src/common/eager-world.ts';
 
-export const STACKS = 'test/testdata/drill';
+export const STACKS = 'test/support/data/drill';
 export const stackText = (name: string): string => readFileSync(`${STACKS}/${name}`, 'utf8');
 
 export const orderOf = (text: string, more: Partial<DrillInput> = {}): DrillInput => ({

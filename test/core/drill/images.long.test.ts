@@ -9,7 +9,7 @@ import { drill as words } from '../../../src/languages/en/drill.ts';
 import { drilled } from './drilled.ts';
 
 const SETS = Object.entries(
-	JSON.parse(readFileSync('test/field/images-by-stack.json', 'utf8')) as Record<string, string[]>
+	JSON.parse(readFileSync('test/real/field/images-by-stack.json', 'utf8')) as Record<string, string[]>
 );
 
 test.for(SETS)('%s', ([, images]) => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { emptySwarm } from '../../../src/core/drill/input.ts';
 import { CAUSES, findingsOf, hasErrors } from '../../../src/core/drill/report.ts';
 import { drilled, expected, found, STACKS, stackText } from './drilled.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const FILES = readdirSync(STACKS).filter((name) => name.endsWith('.yaml'));
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { regexOf } from '../../../src/core/formats/regex/regex.ts';
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
-import { pick } from '../../harness/fuzz/words.ts';
+import { pick } from '../../real/fuzz/words.ts';
 
 const ATOMS = ['a', 'a', 'b', 'c', 'A', '.', '[ab]', '[^a]', '\\w', '\\s', '\\d', 'é', '\\.', '\\n'];
 const EDGES = ['^', '$', '\\b', '\\B'];

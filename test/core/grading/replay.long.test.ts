@@ -14,7 +14,7 @@ import { playNow } from '../../../src/core/lesson/run/player.ts';
 import { TEST_MARKS } from '../../../src/core/lesson/run/test-marks.ts';
 import { DAY_MS, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { Typist, withPause } from '../../harness/typist.ts';
+import { Typist, withPause } from '../../support/typist.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 
 const step = (id: string, command: string, that: string): string =>

@@ -51,7 +51,7 @@ function startServer(): Server {
 test("logs, responses and stored data match the real Traefik's", () => {
 	const { run, start, visit } = startServer();
 	const cases = [
-		...readFileSync('test/testdata/acme/traefik.txt', 'utf8').matchAll(/^\$ (.*)\n> (.*)\n((?:\| .*\n)*)= (.*)/gm)
+		...readFileSync('test/support/data/acme/traefik.txt', 'utf8').matchAll(/^\$ (.*)\n> (.*)\n((?:\| .*\n)*)= (.*)/gm)
 	];
 	// Ignore order and repetition, which depend on goroutines. Also mask the address and messages of Pebble, the test CA.
 	const linesOf = (log: string): Set<string> =>

@@ -7,7 +7,7 @@ import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { beginningOf, readRecording, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { run } from '../../harness/replay/play.ts';
+import { run } from '../../real/replay/play.ts';
 
 const FORMER = ['nosuchcorp/app', 'hypriot/rpi-busybox-httpd', 'nigelpoulton/ddd-book'];
 const NAMES = [...FORMER, 'hypriot/rpi-whoami', 'acme/shop:2', 'acme/shopping'];

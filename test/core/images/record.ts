@@ -1,4 +1,4 @@
-// Runs the commands in test/testdata/proxies with the real nginx, haproxy and traefik, and saves their output:
+// Runs the commands in test/support/data/proxies with the real nginx, haproxy and traefik, and saves their output:
 //   tsx test/core/images/record.ts NAME...
 // Needs root, because it mounts over /srv and /etc/nginx in a private namespace.
 // For traefik-swarm.txt, DOCKER_HOST must be the Unix socket of a manager.

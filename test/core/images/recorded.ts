@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { marked } from './catalog/recording.ts';
 
-export const RECORDINGS = join(import.meta.dirname, '../../testdata/proxies');
+export const RECORDINGS = join(import.meta.dirname, '../../support/data/proxies');
 
 /** Returns the files that the recorded commands expect in /srv. */
 export function givenFiles(): [path: string, text: string][] {

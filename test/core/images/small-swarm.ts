@@ -3,7 +3,7 @@ import { DEFAULT_NETWORK, numberedMachines, type ScriptedImage } from '../../../
 import type { PageResult } from '../../../src/core/world/outside/page.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { run } from '../../harness/replay/play.ts';
+import { run } from '../../real/replay/play.ts';
 
 export interface SmallSwarm {
 	/** Runs a command on the manager, and then advances time by `seconds`. */

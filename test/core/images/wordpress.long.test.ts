@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { marked, recordedCommands } from './catalog/recording.ts';
 import { smallSwarm, type SmallSwarm } from './small-swarm.ts';
 
-const RECORDING = new URL('../../testdata/applications/wordpress.txt', import.meta.url);
+const RECORDING = new URL('../../support/data/applications/wordpress.txt', import.meta.url);
 const DATABASE =
 	'docker run -d --name db --network back -v data:/var/lib/mysql -e MARIADB_ROOT_PASSWORD=root -e MARIADB_DATABASE=blog -e MARIADB_USER=wp -e MARIADB_PASSWORD=pw mariadb:11';
 const SETTINGS =

@@ -12,7 +12,7 @@ import {
 import { ownStartHelps } from '../../../src/core/lesson/guide/step-start.ts';
 import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
 import { playNow } from '../../../src/core/lesson/run/player.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
 
 const finale = courseLesson(COURSE.files.find(({ id, language }) => id === 'ship-finale' && language === 'en')!);
 const DEPLOY = 'docker stack deploy -c compose.yaml tasting';

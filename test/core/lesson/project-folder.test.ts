@@ -7,8 +7,8 @@ import {
 	type ProjectFolder
 } from '../../../src/core/lesson/export/folder/project-folder.ts';
 import { folder as words } from '../../../src/languages/en/folder.ts';
-import { COURSE, courseLesson } from '../../lessons/course.ts';
-import { NEW_PASSWORD, run, runFolder } from '../../lessons/projects/run-folder.ts';
+import { COURSE, courseLesson } from '../../course/course.ts';
+import { NEW_PASSWORD, run, runFolder } from '../../course/projects/run-folder.ts';
 
 const lesson = courseLesson(COURSE.files.find(({ id, language }) => id === 'ship-project' && language === 'en')!);
 

@@ -12,7 +12,7 @@ import { programsIn } from '../../../src/core/lesson/script/command-effects.ts';
 import type { Language } from '../../../src/core/locale/languages.ts';
 import { loadLanguages, textsIn } from '../../../src/languages/all.ts';
 import { trials } from '../../../src/languages/en/trials.ts';
-import { incidents } from '../../lessons/incidents/incidents.ts';
+import { incidents } from '../../course/incidents/incidents.ts';
 
 await loadLanguages();
 

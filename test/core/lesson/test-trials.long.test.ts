@@ -12,7 +12,7 @@ import { playNow } from '../../../src/core/lesson/run/player.ts';
 import { testStep } from '../../../src/core/lesson/run/test-step.ts';
 import { trials as en } from '../../../src/languages/en/trials.ts';
 import { trials as zh } from '../../../src/languages/zh-CN/trials.ts';
-import { incidents } from '../../lessons/incidents/incidents.ts';
+import { incidents } from '../../course/incidents/incidents.ts';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```'].join('\n');
 const goal = (that: string, ...test: string[]): string =>

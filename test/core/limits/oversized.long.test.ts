@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { compile } from '../../../src/clone/compile.mjs';
-import { CappedProcess } from '../../harness/capped.ts';
+import { CappedProcess } from '../../support/capped.ts';
 import { CASES } from './cases.ts';
 import type { Played } from './player.ts';
-import { byTier, IS_FULL } from '../../tiers.ts';
+import { byTier, IS_FULL } from '../../support/tiers.ts';
 
 const file = await compile(join(import.meta.dirname, 'player.ts'));
 const player = new CappedProcess<string, Played>(file, { megabytes: 1024, seconds: 120 });

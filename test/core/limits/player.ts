@@ -3,7 +3,7 @@ import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { answerQuestions } from '../../harness/capped.ts';
+import { answerQuestions } from '../../support/capped.ts';
 
 export interface Played {
 	outcome: string;

@@ -6,7 +6,7 @@ import { cases, differences, real, record } from './recorded.ts';
  * Output of the real sed 4.9 and mawk 1.3.4 on Debian 12. REWRITE=1 runs all commands with the real programs and
  * regenerates the file; review the diff.
  */
-const FILE = new URL('../../testdata/programs/filters.txt', import.meta.url);
+const FILE = new URL('../../support/data/programs/filters.txt', import.meta.url);
 const PREPARE = "printf 'a\\nb\\nc\\n' > f; printf '10 9\\nabc 5\\n 7 7\\n' > n; printf 'x:1\\ny:2' > p; ";
 
 if (process.env['REWRITE']) {

@@ -32,7 +32,7 @@ const FILES = [
 ];
 
 test.each(FILES)('the programs in $name print what Debian’s do, byte for byte', ({ name, prepare }) => {
-	const file = new URL(`../../testdata/programs/${name}`, import.meta.url);
+	const file = new URL(`../../support/data/programs/${name}`, import.meta.url);
 	if (process.env['REWRITE']) record(file, prepare);
 	const lines = cases(readFileSync(file, 'utf8'));
 	const found = differences(lines, prepare);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { renderResults, runDirectory } from '../../harness/raft-scripts/run-directory.ts';
-import { publicData } from '../../harness/reference/paths.ts';
+import { renderResults, runDirectory } from '../../real/raft-scripts/run-directory.ts';
+import { publicData } from '../../real/reference/paths.ts';
 
 /** The folder with testdata/, quorum/ and confchange/ from etcd/raft v3.6.0. */
 const ETCD = publicData('raft');

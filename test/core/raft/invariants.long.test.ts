@@ -10,7 +10,7 @@ import { Checker, Violation } from './checker.ts';
 import { Cluster, drawFaults } from './cluster.ts';
 import type { Breakage, Faults } from './cluster.ts';
 import { Host, settle } from './host.ts';
-import { byTier } from '../../tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const SEEDS = Number(process.env['SEEDS'] ?? byTier(200, 600));
 /** Maximum number of seeds that it may take to catch an injected bug. */

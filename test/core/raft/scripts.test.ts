@@ -1,13 +1,13 @@
-// Tests that our Raft behaves like etcd/raft, message by message. The scripts in test/testdata/raft use etcd's format.
+// Tests that our Raft behaves like etcd/raft, message by message. The scripts in test/support/data/raft use etcd's format.
 // After an intended change, run `REWRITE=1 npx vitest run test/core/raft/scripts` and review the diff.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ScriptSyntaxError, parseScript } from '../../harness/raft-scripts/parse.ts';
-import { rewriteScript, runScript } from '../../harness/raft-scripts/run.ts';
+import { ScriptSyntaxError, parseScript } from '../../real/raft-scripts/parse.ts';
+import { rewriteScript, runScript } from '../../real/raft-scripts/run.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const OURS = join(ROOT, 'test/testdata/raft');
+const OURS = join(ROOT, 'test/support/data/raft');
 
 describe('our scripts', () => {
 	const files = readdirSync(OURS).filter((file) => file.endsWith('.txt'));

@@ -10,7 +10,7 @@ import { Runner } from './machine.ts';
 const BASH = '/bin/bash';
 
 function snippets(name: string): string[] {
-	const text = readFileSync(new URL(`../../testdata/shell/${name}`, import.meta.url), 'utf8');
+	const text = readFileSync(new URL(`../../support/data/shell/${name}`, import.meta.url), 'utf8');
 	return text
 		.split(/^%%.*\n/m)
 		.map((snippet) => snippet.replace(/\n$/, ''))

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { runDataFile } from '../../datadriven.ts';
+import { runDataFile } from '../../support/datadriven.ts';
 import { Runner } from './machine.ts';
 
-test('commands on a fresh machine print the output in testdata/shell/transcript.txt', () => {
-	const path = 'test/testdata/shell/transcript.txt';
+test('commands on a fresh machine print the output in test/support/data/shell/transcript.txt', () => {
+	const path = 'test/support/data/shell/transcript.txt';
 	const { count, differences } = runDataFile(path, (input) => {
 		const { both, code } = new Runner().run(input);
 		return code === 0 ? both : `${both}${both === '' || both.endsWith('\n') ? '' : '\n'}[${code}]`;

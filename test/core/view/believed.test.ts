@@ -5,7 +5,7 @@ import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { raftText } from '../../../src/languages/narration/text-alternative.ts';
-import { CASES, viewOf } from '../../cases/cases.ts';
+import { CASES, viewOf } from '../../support/cases/cases.ts';
 
 const facts = (name: string) => viewOf(CASES.find((one) => one.name === name)!.build());
 const shape = (): 'manager' => 'manager';

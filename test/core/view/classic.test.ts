@@ -4,7 +4,7 @@ import { discoveryViewModel } from '../../../src/core/view/classic/discovery.ts'
 import { scheduleViewModel } from '../../../src/core/view/classic/schedule.ts';
 import { classicText, discoveryText, scheduleText } from '../../../src/languages/narration/classic-text.ts';
 import { conditionOf } from '../../../src/core/view/machine-mark.ts';
-import { ClassicWorld } from '../../harness/vectors/classic/world.ts';
+import { ClassicWorld } from '../../real/vectors/classic/world.ts';
 
 const ETCD = 'etcd://192.168.0.50:2379/c';
 

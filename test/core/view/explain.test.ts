@@ -5,8 +5,8 @@ import { causeChain, isExplanatory } from '../../../src/core/view/diagnosis/caus
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { events as EXPLAIN_EN } from '../../../src/languages/en/cluster/events.ts';
 import { events as EXPLAIN_ZH_CN } from '../../../src/languages/zh-CN/cluster/events.ts';
-import { CASES } from '../../cases/cases.ts';
-import { Story } from '../../cases/story.ts';
+import { CASES } from '../../support/cases/cases.ts';
+import { Story } from '../../support/cases/story.ts';
 import { ONE_OF_EACH } from './one-of-each.ts';
 
 /** Read the event types from their source file, so that the test also finds a type that's missing from every table. */

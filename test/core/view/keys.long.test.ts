@@ -9,7 +9,7 @@ import { replicasText } from '../../../src/languages/narration/replicas-text.ts'
 import { raftText, type TextAlternative } from '../../../src/languages/narration/text-alternative.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
+import { guidedLessons } from '../../course/guided.ts';
 
 const { files, course } = guidedLessons();
 const lesson = readLesson(

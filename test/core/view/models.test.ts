@@ -7,8 +7,8 @@ import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { replicasText } from '../../../src/languages/narration/replicas-text.ts';
 import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
-import { CASES, viewOf } from '../../cases/cases.ts';
-import { Story } from '../../cases/story.ts';
+import { CASES, viewOf } from '../../support/cases/cases.ts';
+import { Story } from '../../support/cases/story.ts';
 
 const cluster = (name: string) => viewOf(CASES.find((one) => one.name === name)!.build());
 const raft = (name: string) => raftView(cluster(name), () => 'manager');

@@ -10,7 +10,7 @@ import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recor
 import { World } from '../../../src/common/eager-world.ts';
 import { APPLICATIONS } from '../../../src/core/images/table.ts';
 import { findLessons } from '../../../src/site/find-lessons.ts';
-import { courseLesson } from '../../lessons/course.ts';
+import { courseLesson } from '../../course/course.ts';
 
 const startOf = (era: EraId): Recording => ({
 	version: RECORDING_VERSION,

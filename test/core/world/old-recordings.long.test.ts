@@ -1,5 +1,5 @@
 // Tests that recordings saved with Swarmlab 0.1.0 still open and reach the same final state. Each file in
-// testdata/recordings includes the output that some commands gave at its end. Files named page-… were saved in the
+// test/support/data/recordings includes the output that some commands gave at its end. Files named page-… were saved in the
 // browser.
 // In 0.1.0, Docker commands took no time, so some pasted lines failed with "update out of sequence". They must fail again
 // in the replay, or the services would end up with a different number of replicas.
@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-const FOLDER = fileURLToPath(new URL('../../testdata/recordings/', import.meta.url));
+const FOLDER = fileURLToPath(new URL('../../support/data/recordings/', import.meta.url));
 
 interface Saved {
 	recording: unknown;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { clusterShape } from '../../../src/core/lesson/parse/cluster-yaml.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { run } from '../../harness/replay/play.ts';
+import { run } from '../../real/replay/play.ts';
 
 test('the largest cluster runs a service with 3,000 replicas', { timeout: 600_000 }, () => {
 	const world = new World({

@@ -10,7 +10,7 @@ import {
 } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { run } from '../../harness/replay/play.ts';
+import { run } from '../../real/replay/play.ts';
 
 /**
  * Runs transcript files. `cluster 3m2w [seed] [20.10]`, `machines a b [seed]` or `classic rc1` starts a world, followed by

@@ -4,7 +4,7 @@ import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { runningTasks } from '../../../src/core/view/running.ts';
 import { findLessons } from '../../../src/site/find-lessons.ts';
 import { subjectOf } from '../../../src/site/previews/subject.ts';
-import { courseLesson } from '../../lessons/course.ts';
+import { courseLesson } from '../../course/course.ts';
 
 const { files } = findLessons(['lessons']);
 const lessonOf = (id: string): Lesson =>

@@ -1,11 +1,11 @@
 <!--
-	@component A development page that shows the diagrams for every case in test/cases, at any size, theme and language.
+	@component A development page that shows the diagrams for every case in test/support/cases, at any size, theme and language.
 	Use `?case=…&diagram=…` to show a single diagram.
 -->
 <script lang="ts">
-	import { CASES, viewOf, type Case } from '../../../../test/cases/cases.ts';
-	import { LARGE_CASES } from '../../../../test/cases/large.ts';
-	import { MANAGER_CASES } from '../../../../test/cases/managers.ts';
+	import { CASES, viewOf, type Case } from '../../../../test/support/cases/cases.ts';
+	import { LARGE_CASES } from '../../../../test/support/cases/large.ts';
+	import { MANAGER_CASES } from '../../../../test/support/cases/managers.ts';
 	import { LANGUAGES, preferredLanguage } from '../../../core/locale/languages.ts';
 	import { diagramComponent } from '../diagrams/diagram.ts';
 

@@ -38,7 +38,7 @@ const DEPRECATED = `DEPRECATED: The legacy builder is deprecated and will be rem
             environment-variable.
 `;
 
-/** Runs `docker build`. Output of the real command is recorded in test/testdata/build. */
+/** Runs `docker build`. Output of the real command is recorded in test/support/data/build. */
 export function* build(context: CommandContext): Process<number> {
 	const { era, flags, sys } = context;
 	const { buildx } = era.capabilities;

@@ -23,7 +23,7 @@ const LIVE_LINES = 6;
 const REDRAW_MS = 100;
 const [BLUE, YELLOW, RED, FAINT] = [34, 33, 31, 2];
 
-/** Shows BuildKit's steps. Source: buildkit util/progress/progressui; recorded in test/testdata/build. */
+/** Shows BuildKit's steps. Source: buildkit util/progress/progressui; recorded in test/support/data/build. */
 export class BuildProgress {
 	private readonly steps: Step[] = [];
 	private readonly startMs: number;

@@ -99,7 +99,7 @@ export function* removeService(options: ClusterOptions, id: string): Process<voi
 	yield* control.removeService(service.id);
 }
 
-/** Source: moby daemon/cluster/convert/service.go, ServiceSpecToGRPC; test/testdata/real-engine. */
+/** Source: moby daemon/cluster/convert/service.go, ServiceSpecToGRPC; test/support/data/real-engine. */
 function checkRuntime({ TaskTemplate: template, Mode: mode }: api.ServiceSpec): void {
 	const refuse = (message: string): never => {
 		throw new ApiError('invalid', message);

@@ -58,7 +58,7 @@ export class HealthMonitor {
 
 	/**
 	 * Stops health checks when a container pauses or exits. Like Docker, marks it unhealthy without emitting an event.
-	 * Source: moby container/health.go, CloseMonitorChannel; testdata/engine/lives.
+	 * Source: moby container/health.go, CloseMonitorChannel; test/support/data/engine/lives.
 	 */
 	stop(record: ContainerRecord): void {
 		const watcher = this.probing.get(record.id);

@@ -190,7 +190,7 @@ export class ContainerLifecycle {
 		const own = record.config.StopSignal ? parseSignal(record.config.StopSignal) : signal;
 		const isStopSignal = signal === own || signal === 'SIGKILL';
 		if (record.status === 'restarting') {
-			// There is no process to signal, but a stop signal cancels the pending restart. Source: testdata/engine/lives.
+			// There is no process to signal, but a stop signal cancels the pending restart. Source: test/support/data/engine/lives.
 			record.stoppedByHand = true;
 			if (isStopSignal) this.setStopped(record, 'exited');
 			return;

@@ -32,7 +32,7 @@ export function restartDelay(record: ContainerRecord, ranMs: number, lastDelayMs
 
 /**
  * True if the restart policy starts the container when the daemon starts. Earlier retries don't count. Source:
- * testdata/engine/lives.
+ * test/support/data/engine/lives.
  */
 export function startsWithDaemon(record: ContainerRecord): boolean {
 	switch (record.hostConfig.RestartPolicy?.Name) {

@@ -96,7 +96,7 @@ function isWaiting(containers: Containers, record: ContainerRecord): boolean {
 function stopLeftover(containers: Containers, record: ContainerRecord, instance: ContainerInstance): Deferred<void> {
 	const released = containers.adopt(record, instance);
 	// As in real Docker, this counts as a manual stop, so an `unless-stopped` container stays down
-	// (testdata/engine/lives).
+	// (test/support/data/engine/lives).
 	const body = function* (): Process {
 		yield* containers.stop(record);
 		return 0;

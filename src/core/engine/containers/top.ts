@@ -54,7 +54,7 @@ const USER_FORMAT =
 
 /**
  * Lists a container's processes for `docker top`. Source: moby daemon/top_unix.go; errors from Docker 20.10
- * (testdata/real-engine).
+ * (test/support/data/real-engine).
  * @throws ApiError
  */
 export function containerTop(instance: ContainerInstance, psArgs: string, nowMs: number): ContainerTopResponse {

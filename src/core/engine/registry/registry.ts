@@ -432,7 +432,7 @@ function dnsTimeoutMessage(domain: string, { address, nameServer }: RegistryClie
 
 /**
  * Returns the message for a failed registry connection, or undefined for login errors. Go 1.20 added a prefix to
- * certificate errors. Source: Docker 20.10.24 with docker/distribution (test/testdata/engine/registry-recorded.txt).
+ * certificate errors. Source: Docker 20.10.24 with docker/distribution (test/support/data/engine/registry-recorded.txt).
  */
 export function connectionErrorMessage(
 	domain: string,

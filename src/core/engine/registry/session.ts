@@ -23,7 +23,7 @@ const CONNECT_MS = 15_000;
 
 /**
  * HTTP client for a registry that runs in the cluster. Like Docker, it opens a connection per request, so requests may
- * reach different replicas. Source: moby registry and distribution; recorded in test/testdata/registry.
+ * reach different replicas. Source: moby registry and distribution; recorded in test/support/data/registry.
  */
 export class RegistrySession {
 	scheme: 'https' | 'http' = 'https';

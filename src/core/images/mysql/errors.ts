@@ -9,7 +9,7 @@ export interface MysqlError {
 
 /**
  * Converts an SQL problem to a MySQL or MariaDB error. The messages were checked against MySQL 9.6 and MariaDB 10.11
- * (test/testdata/databases).
+ * (test/support/data/databases).
  */
 export function describeProblem(
 	problem: Problem,

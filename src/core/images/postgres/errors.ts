@@ -21,7 +21,7 @@ export const TYPE_NAMES: Readonly<Record<string, string>> = {
 
 /**
  * Converts an SQL problem to a PostgreSQL error. The messages were checked against PostgreSQL 15 and 18
- * (test/testdata/databases).
+ * (test/support/data/databases).
  */
 export function describeProblem(problem: Problem): PostgresError {
 	switch (problem.kind) {

@@ -36,7 +36,7 @@ interface Outcome {
 
 /**
  * Runs `rabbitmqctl` or `rabbitmq-diagnostics`. Supports health checks, users and virtual hosts, but not queues. The
- * output was checked against RabbitMQ 4.2 (test/testdata/databases).
+ * output was checked against RabbitMQ 4.2 (test/support/data/databases).
  */
 export function* runControl(sys: ContainerSys): Process<number> {
 	const options = getopt(sys.argv.slice(1), {

@@ -59,7 +59,7 @@ export function routeOf(path: string): { name: string; kind: string; item: strin
 }
 
 /**
- * Handles a request to the registry's HTTP API. The real responses are recorded in test/testdata/registry.
+ * Handles a request to the registry's HTTP API. The real responses are recorded in test/support/data/registry.
  * @throws FileError
  */
 export function handleRequest(server: Server, request: HttpRequest): HttpResponse {

@@ -16,7 +16,7 @@ const ADMIN = /^\/wp-admin\/(index|edit|post|post-new)\.php$/;
 
 /**
  * Runs a WordPress script. As in PHP, every request rereads the configuration and reconnects to the database. Source:
- * WordPress 6.1 with the image's wp-config.php (test/testdata/applications).
+ * WordPress 6.1 with the image's wp-config.php (test/support/data/applications).
  */
 export function* runScript(run: ScriptContext): Process<HttpResponse> {
 	const { sys, files, root, script, request } = run;

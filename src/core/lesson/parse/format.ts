@@ -2,7 +2,7 @@
  * The supported lesson format versions, oldest first.
  *
  * A format may gain new keys and fields, but existing ones must keep their meaning. To change a meaning, add a new
- * format and keep the old behaviour for older lessons. See test/promises/lesson-format.test.ts.
+ * format and keep the old behaviour for older lessons. See test/stored/lesson-format.test.ts.
  */
 const FORMATS = [1] as const;
 

@@ -8,7 +8,7 @@ import { classicViewModel } from '../../../../src/core/view/classic/architecture
 import { discoveryViewModel } from '../../../../src/core/view/classic/discovery.ts';
 import { scheduleViewModel } from '../../../../src/core/view/classic/schedule.ts';
 import { classicText, discoveryText, scheduleText } from '../../../../src/languages/narration/classic-text.ts';
-import { ClassicWorld } from '../../../harness/vectors/classic/world.ts';
+import { ClassicWorld } from '../../../real/vectors/classic/world.ts';
 
 const all = (html: string, attribute: string): string[] =>
 	[...html.matchAll(new RegExp(` ${attribute}="([^"]*)"`, 'g'))].map((m) => m[1]!);

@@ -6,8 +6,8 @@ import { ingressText } from '../../../../src/languages/narration/ingress-text.ts
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress/ingress.ts';
 import { shownReason } from '../../../../src/core/view/reducers/visitors.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
-import { CASES, viewOf } from '../../../cases/cases.ts';
-import { Story } from '../../../cases/story.ts';
+import { CASES, viewOf } from '../../../support/cases/cases.ts';
+import { Story } from '../../../support/cases/story.ts';
 import { Story as Swarm } from '../../../core/view/story.ts';
 import { startMachines } from '../../../core/world/started-machines.ts';
 import { ingressProblems } from './ingress-problems.ts';

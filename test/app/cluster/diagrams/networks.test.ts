@@ -7,7 +7,7 @@ import { networksView } from '../../../../src/core/view/networks.ts';
 import { attachedTo, networksText } from '../../../../src/languages/narration/networks-text.ts';
 import { textsIn } from '../../../../src/languages/all.ts';
 import { Story } from '../../../core/view/story.ts';
-import { ask } from '../../../lessons/terminal.ts';
+import { ask } from '../../../course/terminal.ts';
 
 const shop = Story.swarm(1, 2)
 	.do('docker network create -d overlay --attachable shop', 5)

@@ -6,9 +6,9 @@ import { sceneOf } from '../../../../src/app/cluster/diagrams/replicas/scene.ts'
 import { LANGUAGES, type Language } from '../../../../src/core/locale/languages.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
-import { CASES, viewOf } from '../../../cases/cases.ts';
-import { LARGE_CASES } from '../../../cases/large.ts';
-import { Story } from '../../../cases/story.ts';
+import { CASES, viewOf } from '../../../support/cases/cases.ts';
+import { LARGE_CASES } from '../../../support/cases/large.ts';
+import { Story } from '../../../support/cases/story.ts';
 import { layoutProblems, tasksIn } from './replicas-problems.ts';
 
 /** Returns a swarm with the given numbers of replicas, spread evenly. */

@@ -10,8 +10,8 @@ import { raftView } from '../../../../src/core/view/raft/raft.ts';
 import { replicasView } from '../../../../src/core/view/replicas/replicas.ts';
 import { replicasText } from '../../../../src/languages/narration/replicas-text.ts';
 import { raftText } from '../../../../src/languages/narration/text-alternative.ts';
-import { CASES, viewOf } from '../../../cases/cases.ts';
-import { LARGE_CASES } from '../../../cases/large.ts';
+import { CASES, viewOf } from '../../../support/cases/cases.ts';
+import { LARGE_CASES } from '../../../support/cases/large.ts';
 
 const LANGUAGES = ['en', 'zh-CN'] as const;
 const SIZES = ['focus', 'phone', 'peek'] as const;

@@ -7,7 +7,7 @@ import { visitorsStrips } from '../../../../src/core/view/requests/visitors.ts';
 import { NO_SUBJECT } from '../../../../src/core/view/subject.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { Story } from '../../../core/view/story.ts';
-import { watchScreen } from '../../../lessons/checkers/screen.ts';
+import { watchScreen } from '../../../course/checkers/screen.ts';
 
 function withWeb() {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 -p 80:80 nginx');

@@ -10,8 +10,8 @@ import { ingressView } from '../../../../src/core/view/ingress/ingress.ts';
 import type { World } from '../../../../src/core/world/world.ts';
 import { page } from '../../../../src/languages/en/page.ts';
 import { Story } from '../../../core/view/story.ts';
-import { watchScreen } from '../../../lessons/checkers/screen.ts';
-import { COURSE, courseLesson } from '../../../lessons/course.ts';
+import { watchScreen } from '../../../course/checkers/screen.ts';
+import { COURSE, courseLesson } from '../../../course/course.ts';
 
 function open(id: string): LessonPlay {
 	const play = new LessonPlay(courseLesson(COURSE.files.find((file) => file.id === id && file.language === 'en')!));

@@ -3,7 +3,7 @@ import { decisionStory } from '../../../../src/core/view/moments/decision.ts';
 import { EventLog } from '../../../../src/app/simulation/session/event-log.ts';
 import type { Story as Told } from '../../../../src/core/view/moments/story.ts';
 import { Story } from '../../../core/view/story.ts';
-import { checkStills } from '../../../lessons/checkers/stills.ts';
+import { checkStills } from '../../../course/checkers/stills.ts';
 import { watchFrames } from './frames.ts';
 import { watchNews } from './news.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { EventExplainer } from '../../../../src/app/cluster/explanation/event-explainer.ts';
 import { TimelineRows } from '../../../../src/app/cluster/time/timeline-rows.ts';
-import { CASES } from '../../../cases/cases.ts';
+import { CASES } from '../../../support/cases/cases.ts';
 
 const told = (name: string): EventExplainer => {
 	const story = new EventExplainer();

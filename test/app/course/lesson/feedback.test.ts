@@ -9,7 +9,7 @@ import type { InputAction } from '../../../../src/core/world/recording.ts';
 import { feedback as en } from '../../../../src/languages/en/feedback.ts';
 import { quote } from '../../../../src/languages/narration/problem-text.ts';
 import { feedback as zh } from '../../../../src/languages/zh-CN/feedback.ts';
-import { IS_FULL } from '../../../tiers.ts';
+import { IS_FULL } from '../../../support/tiers.ts';
 import { PASSWORDS, PLACES } from '../../cluster/pictures/spellings.ts';
 
 describe('the issue', () => {

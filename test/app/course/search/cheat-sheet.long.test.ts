@@ -8,7 +8,7 @@ import { cheatSheet as en } from '../../../../src/languages/en/cheat-sheet.ts';
 import { byLanguage, type Language } from '../../../../src/core/locale/languages.ts';
 import { cheatSheet as zhCN } from '../../../../src/languages/zh-CN/cheat-sheet.ts';
 import { lessonFiles } from '../../../../src/site/lesson-files.ts';
-import { wholeCourse } from '../../../lessons/course.ts';
+import { wholeCourse } from '../../../course/course.ts';
 
 const { lessons, course } = wholeCourse();
 const { index, files } = lessonFiles(lessons, course);

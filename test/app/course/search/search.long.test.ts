@@ -5,8 +5,8 @@ import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES, type Language } from '../../../../src/core/locale/languages.ts';
 import { findLessons } from '../../../../src/site/find-lessons.ts';
 import { searchIndex } from '../../../../src/site/search-index.ts';
-import { courseLesson } from '../../../lessons/course.ts';
-import { byTier } from '../../../tiers.ts';
+import { courseLesson } from '../../../course/course.ts';
+import { byTier } from '../../../support/tiers.ts';
 
 const { files, course } = findLessons(['lessons']);
 const lessonsIn = (language: Language): Lesson[] =>

@@ -11,10 +11,10 @@ import { predictionsOf, type Lesson, type Step } from '../../../../src/core/less
 import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
 import { COMPLETE_LANGUAGES } from '../../../../src/core/locale/languages.ts';
 import { loadLanguages } from '../../../../src/languages/all.ts';
-import { chosen } from '../../../lessons/chosen.ts';
-import { COURSE, courseLesson } from '../../../lessons/course.ts';
-import { guidedLessons } from '../../../lessons/guided.ts';
-import { SAMPLES } from '../../../tiers.ts';
+import { chosen } from '../../../course/chosen.ts';
+import { COURSE, courseLesson } from '../../../course/course.ts';
+import { guidedLessons } from '../../../course/guided.ts';
+import { SAMPLES } from '../../../support/tiers.ts';
 import { filmOf, footageOf, longestStill } from './films.ts';
 import { namesIn, screenText, shows } from './screen-text.ts';
 

@@ -3,7 +3,7 @@ import { chooseReview, unfinishedWork, type SavedWork } from '../../../../src/ap
 import { afterRound, type PracticeLog } from '../../../../src/app/storage/progress/practice-log.ts';
 import type { Progress } from '../../../../src/classroom/progress/progress.ts';
 import { courseEntries } from '../../../../src/site/lesson-files.ts';
-import { COURSE, courseLesson } from '../../../lessons/course.ts';
+import { COURSE, courseLesson } from '../../../course/course.ts';
 
 const INCIDENT = 'incident-every-power-cut';
 const IDS = ['first-swarm', 'ship-stack', 'classic-swarm', INCIDENT];

@@ -9,12 +9,12 @@ import { finishStep, typeActions, type AutoplaySession } from '../../../../src/a
 import { Timeline } from '../../../../src/app/simulation/session/timeline.ts';
 import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
-import { isChosen } from '../../../lessons/chosen.ts';
-import { guidedLessons } from '../../../lessons/guided.ts';
-import { courseLesson } from '../../../lessons/course.ts';
+import { isChosen } from '../../../course/chosen.ts';
+import { guidedLessons } from '../../../course/guided.ts';
+import { courseLesson } from '../../../course/course.ts';
 
 const { files } = guidedLessons();
-const withFiles = findLessons(['test/testdata/lessons/with-files']);
+const withFiles = findLessons(['test/support/data/lessons/with-files']);
 const lessons = [
 	...files.map(courseLesson),
 	...withFiles.files.map((file) => readLesson(file, withFiles.course))

@@ -10,9 +10,9 @@ import { ClusterView, type SeenEvent } from '../../../../src/core/view/cluster.t
 import { reviveView } from '../../../../src/core/view/revive.ts';
 import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
-import { textAlternativesOf } from '../../../lessons/claims/text-alternatives.ts';
-import { guidedLessons } from '../../../lessons/guided.ts';
-import { byTier } from '../../../tiers.ts';
+import { textAlternativesOf } from '../../../course/claims/text-alternatives.ts';
+import { guidedLessons } from '../../../course/guided.ts';
+import { byTier } from '../../../support/tiers.ts';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 const LIVES = [

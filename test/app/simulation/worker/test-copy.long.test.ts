@@ -11,7 +11,7 @@ import { testStep } from '../../../../src/core/lesson/run/test-step.ts';
 import { WorldMachines } from '../../../../src/core/lesson/run/world-machines.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { COURSE, courseLesson } from '../../../lessons/course.ts';
+import { COURSE, courseLesson } from '../../../course/course.ts';
 import { Desk } from './desk.ts';
 
 const lessonNamed = (name: string): Lesson =>

@@ -8,8 +8,8 @@ import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recordin
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { guidedLessons } from '../../../lessons/guided.ts';
-import { courseLesson } from '../../../lessons/course.ts';
+import { guidedLessons } from '../../../course/guided.ts';
+import { courseLesson } from '../../../course/course.ts';
 
 const recording: Recording = {
 	version: 1,

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readProgressFile } from '../../../../src/classroom/progress/progress-file.ts';
 import { findLessons } from '../../../../src/site/find-lessons.ts';
-import { courseLesson } from '../../../lessons/course.ts';
+import { courseLesson } from '../../../course/course.ts';
 
 // Progress from Swarmlab 0.1.0, with every lesson finished up to its last step. None of it may be lost.
-const FILE = new URL('../../../testdata/progress.json', import.meta.url);
+const FILE = new URL('../../../support/data/progress.json', import.meta.url);
 
 test("progress saved by version 0.1.0 still maps to the lessons' steps and questions", () => {
 	const progress = readProgressFile(readFileSync(FILE, 'utf8')) ?? {};

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { TERMINAL_THEMES } from '../../../../src/app/xterm/theme.ts';
-import { sharedPath } from '../../../harness/reference/shared-path.ts';
+import { sharedPath } from '../../../real/reference/shared-path.ts';
 
 const css = readFileSync('src/app/ui/styles/tokens.css', 'utf8');
 const spec = readFileSync(sharedPath('ui/UI.md'), 'utf8');

@@ -25,8 +25,8 @@ import { World } from '../../../../src/common/eager-world.ts';
 import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
-import { guidedLessons } from '../../../lessons/guided.ts';
-import { byTier } from '../../../tiers.ts';
+import { guidedLessons } from '../../../course/guided.ts';
+import { byTier } from '../../../support/tiers.ts';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 const { files, course } = guidedLessons();

@@ -1,9 +1,9 @@
 // Runs the commands in the given files with the real Docker Compose, and saves their output as the expected results:
-//   DOCKER_HOST=unix://… tsx test/core/docker/compose-plugin/record.ts test/testdata/compose/*.txt
-// Needs a docker client with the Compose plugin on the PATH, and an engine from test/lab that has alpine and nginx.
+//   DOCKER_HOST=unix://… tsx test/core/docker/compose-plugin/record.ts test/support/data/compose/*.txt
+// Needs a docker client with the Compose plugin on the PATH, and an engine from test/real/lab that has alpine and nginx.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
-import { runDataFile } from '../../../datadriven.ts';
+import { runDataFile } from '../../../support/datadriven.ts';
 import { DIRECTORY, masked, ON_TERMINAL, screenOf } from './recording.ts';
 
 process.env['REWRITE'] = '1';

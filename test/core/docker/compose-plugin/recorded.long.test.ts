@@ -1,11 +1,11 @@
 // Tests `docker compose` against output recorded from the real Compose (see record.ts), with and without a terminal.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readCases } from '../../../datadriven.ts';
+import { readCases } from '../../../support/datadriven.ts';
 import { DIRECTORY, masked, ON_TERMINAL, screenOf } from './recording.ts';
 import { startProjectMachine } from './machine.ts';
 
-const FOLDER = 'test/testdata/compose';
+const FOLDER = 'test/support/data/compose';
 
 test.each(readdirSync(FOLDER))('%s', (name) => {
 	// The output was recorded with Docker 29's client and a 20.10 engine. config.txt only depends on the client's version.

@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { readCases, runDataFile } from '../../../datadriven.ts';
+import { readCases, runDataFile } from '../../../support/datadriven.ts';
 import { NO_ENGINE } from '../canned-engine.ts';
 import { REAL_DOCKER, runRealClient } from '../real-client.ts';
 import { runDocker } from '../replay.ts';

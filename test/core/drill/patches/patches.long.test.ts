@@ -5,7 +5,7 @@ import { changesOf } from '../../../../src/core/drill/patches/diff.ts';
 import { findingsOf, hasErrors, type Report } from '../../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { drilled, orderOf, stackText } from '../drilled.ts';
-import { byTier } from '../../../tiers.ts';
+import { byTier } from '../../../support/tiers.ts';
 
 const withPatches = (text: string): Report => drilled(text, { skipsPatches: false });
 const stackOf = (...lines: string[]): string => `services:\n  app:\n${lines.map((line) => `    ${line}\n`).join('')}`;

@@ -3,7 +3,7 @@ import { DEFAULT_ERA, type EraId } from '../../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 
 interface Machines {
 	/** Runs a command line on mgr1, or on the given machine. */

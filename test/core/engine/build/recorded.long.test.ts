@@ -1,4 +1,4 @@
-// Compares docker build with the output of the real builders for the same commands (testdata/build).
+// Compares docker build with the output of the real builders for the same commands (test/support/data/build).
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
@@ -6,7 +6,7 @@ import { marked, recordedCommands } from '../../images/catalog/recording.ts';
 import { machines } from './machines.ts';
 
 function compare(name: string, era: EraId, essence: (lines: string[]) => string[]): void {
-	const text = readFileSync(`test/testdata/build/${name}.txt`, 'utf8');
+	const text = readFileSync(`test/support/data/build/${name}.txt`, 'utf8');
 	const { sh } = machines(era);
 	sh('docker pull alpine; docker pull busybox; mkdir project; cd project');
 	const commands = recordedCommands(text);

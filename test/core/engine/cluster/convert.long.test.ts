@@ -1,4 +1,4 @@
-// Tests the conversion of every distinct object in test/recordings from Docker's JSON to SwarmKit's form and back. The
+// Tests the conversion of every distinct object in test/real/recordings from Docker's JSON to SwarmKit's form and back. The
 // result must match the real swarm's response byte for byte.
 import { beforeAll, describe, expect, test } from 'vitest';
 import { adjustResponse } from '../../../../src/core/api/adjust.ts';

@@ -1,5 +1,5 @@
 // Compares health checks and restart policies of plain containers with a real daemon (20.10): the states in `inspect` and
-// `ps`, the events, the commands' output, and the timing. testdata/engine/lives/record.py recorded each case three times,
+// `ps`, the events, the commands' output, and the timing. test/support/data/engine/lives/record.py recorded each case three times,
 // and our run must match one of the three. The number of restarts or checks before a command arrives depends on timing, so
 // from then on, repeated cycles are collapsed into one.
 import { readFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { eraOf } from '../../../../src/core/era/eras.ts';
 import { sleep, type Process } from '../../../../src/core/sim/process.ts';
 import type { World } from '../../../../src/core/world/world.ts';
-import { laboratoryWorld } from '../../../harness/replay/laboratory-world.ts';
+import { laboratoryWorld } from '../../../real/replay/laboratory-world.ts';
 
 interface Case {
 	name: string;
@@ -36,7 +36,7 @@ interface Run {
 }
 
 const file = (name: string): string =>
-	fileURLToPath(new URL(`../../../testdata/engine/lives/${name}`, import.meta.url));
+	fileURLToPath(new URL(`../../../support/data/engine/lives/${name}`, import.meta.url));
 const CASES = (JSON.parse(readFileSync(file('cases.json'), 'utf8')) as Case[]).map(
 	({ steps, forMs, untilMs = forMs, ...one }) => ({
 		...one,

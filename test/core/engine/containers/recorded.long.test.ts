@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 import { marked, recordedCommands } from '../../images/catalog/recording.ts';
 import { prelude } from './recorded.ts';
 
-const FOLDER = 'test/testdata/containers';
+const FOLDER = 'test/support/data/containers';
 
 /** Masks IDs and the random names of sed's temporary files. */
 const plain = (line: string): string =>

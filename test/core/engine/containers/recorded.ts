@@ -1,5 +1,5 @@
 /**
- * Returns the shell functions and variables that the commands in testdata/containers use.
+ * Returns the shell functions and variables that the commands in test/support/data/containers use.
  * @param debian the `docker run` arguments that select a Debian image
  */
 export function prelude(debian: string): string {

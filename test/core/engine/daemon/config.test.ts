@@ -7,7 +7,7 @@ import { eraOf } from '../../../../src/core/era/eras.ts';
 
 /** Reads a file of cases. Each has input lines, then '-> ' and the expected result. */
 function casesOf(file: string): { given: string[]; wanted: string }[] {
-	const [, ...lines] = readFileSync(`test/testdata/engine/${file}`, 'utf8').split(/\n(?!#)/);
+	const [, ...lines] = readFileSync(`test/support/data/engine/${file}`, 'utf8').split(/\n(?!#)/);
 	const cases: { given: string[]; wanted: string }[] = [];
 	let given: string[] = [];
 	for (const line of lines) {

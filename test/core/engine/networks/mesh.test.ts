@@ -275,7 +275,7 @@ describe('host mode', () => {
 		expect(lab.do(lab.get('mgr1', 'wrk1', 9000)).status).toBe(200);
 		expect(lab.do(outcome(lab.get('mgr1', 'mgr1', 9000)))).toBe('refused');
 		expect(lab.ofType('ingress.accept').at(-1)).toMatchObject({ rule: 'host', service: 'web' });
-		// The port is listed twice, for IPv4 and IPv6 (test/recordings).
+		// The port is listed twice, for IPv4 and IPv6 (test/real/recordings).
 		expect(controller.status().ports).toEqual(
 			[0, 1].map(() => ({ protocol: 'TCP', targetPort: 80, publishedPort: 9000, publishMode: 'HOST' }))
 		);

@@ -1,4 +1,4 @@
-// Compares a self-hosted registry with the real one (testdata/registry), and tests its common uses in a swarm.
+// Compares a self-hosted registry with the real one (test/support/data/registry), and tests its common uses in a swarm.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { machines } from '../build/machines.ts';
@@ -28,7 +28,7 @@ test.for(['http', 'engine'])("%s: the responses match the real registry's", (nam
 	// Remove the hostname's loopback entry, to match the real machine on which the output was recorded.
 	sh('sed -i /^127.0.1.1/d /etc/hosts', 'wrk2');
 	sh(`docker run -d -p 15732:5000 ${AUTH} registry:2`, 'wrk2');
-	const commands = recordedCommands(readFileSync(`test/testdata/registry/${name}.txt`, 'utf8'));
+	const commands = recordedCommands(readFileSync(`test/support/data/registry/${name}.txt`, 'utf8'));
 	for (const { command, lines } of commands)
 		expect.soft(essence(marked(sh(command, 'wrk2'))), command).toEqual(essence(lines));
 	console.log(`${name}: ${commands.length} commands`);

@@ -1,13 +1,13 @@
-// Compares database clients with the output of the real programs (testdata/databases), and tests that data persists.
+// Compares database clients with the output of the real programs (test/support/data/databases), and tests that data persists.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 import { marked, recordedCommands } from './recording.ts';
 
-const RECORDINGS = new URL('../../../testdata/databases/', import.meta.url);
+const RECORDINGS = new URL('../../../support/data/databases/', import.meta.url);
 /** The database server's external address when the expected output was recorded. */
 const OUTSIDE = '10.9.9.9';
 
@@ -34,7 +34,7 @@ function machine(): (command: string, seconds?: number) => Outcome {
 	};
 }
 
-/** The `docker run` options and setup commands for each file in testdata/databases. */
+/** The `docker run` options and setup commands for each file in test/support/data/databases. */
 const SERVERS: Readonly<Record<string, readonly [options: string, ...before: string[]]>> = {
 	postgres: ['-e POSTGRES_PASSWORD=secret -e LANG=C.UTF-8 postgres:15'],
 	postgres18: ['-e POSTGRES_PASSWORD=secret -e LANG=C.UTF-8 postgres:18'],

@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sharedPath } from '../../../harness/reference/shared-path.ts';
+import { sharedPath } from '../../../real/reference/shared-path.ts';
 
 const REFERENCE = pathToFileURL(`${sharedPath('reference/images')}/`);
 const TABLE = new URL('../../../../src/core/images/catalog/facts.json', import.meta.url);

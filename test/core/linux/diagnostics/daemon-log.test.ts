@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { startMachines } from '../../world/started-machines.ts';
 
-const RECORDED = readFileSync('test/testdata/diagnostics/dockerd.txt', 'utf8').split(/^## /m).slice(1);
+const RECORDED = readFileSync('test/support/data/diagnostics/dockerd.txt', 'utf8').split(/^## /m).slice(1);
 const MACHINES = ['mgr1', 'mgr2', 'mgr3', 'wrk1'];
 
 /** Masks a log line's IDs, numbers and error details. Session IDs are removed, because we don't log them. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { startMachines } from '../../world/started-machines.ts';
 
-const REAL = readFileSync('test/testdata/diagnostics/procps.txt', 'utf8').split('\n');
+const REAL = readFileSync('test/support/data/diagnostics/procps.txt', 'utf8').split('\n');
 /** Reduces a line to its column layout, without the command. */
 const layoutOf = (line: string): string =>
 	line.replace(/(\/usr\/bin\/)?dockerd( -.*)?$/, '').replace(/\d+/g, (digits) => 'N'.padStart(digits.length));

@@ -4,7 +4,7 @@ import { startMachines } from '../../world/started-machines.ts';
 
 /** Masks numbers, and removes the HTTP details, which our tcpdump doesn't decode. */
 const formOf = (line: string): string => line.replace(/: HTTP.*/, '').replace(/\d+/g, 'N');
-const REAL = new Set(readFileSync('test/testdata/diagnostics/tcpdump.txt', 'utf8').split('\n').map(formOf));
+const REAL = new Set(readFileSync('test/support/data/diagnostics/tcpdump.txt', 'utf8').split('\n').map(formOf));
 
 const { run } = startMachines('29', { workers: 1 });
 run(

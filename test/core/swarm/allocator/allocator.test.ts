@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { v1_12_0_rc1 } from '../../../../src/core/era/v1.12.0-rc1.ts';
 import { NetworkAllocator } from '../../../../src/core/swarm/allocator/networks.ts';
 import type { ServiceSpec } from '../../../../src/core/swarm/objects.ts';
-import { toNetwork } from '../../../harness/vectors/swarm/normalise.ts';
+import { toNetwork } from '../../../real/vectors/swarm/normalise.ts';
 import { TestSwarm } from '../orchestrator/test-swarm.ts';
 
 const PUBLISHED: Partial<ServiceSpec> = {

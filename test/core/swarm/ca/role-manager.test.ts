@@ -5,7 +5,7 @@ import { Sim } from '../../../../src/core/sim/sim.ts';
 import { startRoleManager } from '../../../../src/core/swarm/ca/role-manager.ts';
 import type { RaftHost } from '../../../../src/core/swarm/manager/raft/raft-host.ts';
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
-import { toNode } from '../../../harness/vectors/swarm/normalise.ts';
+import { toNode } from '../../../real/vectors/swarm/normalise.ts';
 
 test('a demotion that would lose the quorum is retried every five seconds, and the role changes once the member is removed', () => {
 	const sim = new Sim(1, 0);

@@ -5,7 +5,7 @@ import { Sim } from '../../../../src/core/sim/sim.ts';
 import { Dispatcher } from '../../../../src/core/swarm/dispatcher/dispatcher.ts';
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
 import { SwarmError } from '../../../../src/core/swarm/swarm.ts';
-import { toNode, toTask } from '../../../harness/vectors/swarm/normalise.ts';
+import { toNode, toTask } from '../../../real/vectors/swarm/normalise.ts';
 
 /** Sets up a leader with two workers, and collects the errors that end their sessions. */
 function setup(): { sim: Sim; dispatcher: Dispatcher; register: () => void; sessionIds: string[]; errors: string[] } {

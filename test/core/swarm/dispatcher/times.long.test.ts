@@ -1,5 +1,5 @@
 // Tests the timing of a six-node swarm with three managers when it loses a worker, the leader or the quorum, or is
-// partitioned. Tests use several seeds, and their bounds were measured on a real swarm (test/recordings).
+// partitioned. Tests use several seeds, and their bounds were measured on a real swarm (test/real/recordings).
 import { expect, test } from 'vitest';
 import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { TraceEvent } from '../../../../src/core/trace-events.ts';

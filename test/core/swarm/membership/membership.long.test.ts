@@ -1,4 +1,4 @@
-// Tests init, join, leave, role changes and restarts against the real daemon's behaviour (test/recordings).
+// Tests init, join, leave, role changes and restarts against the real daemon's behaviour (test/real/recordings).
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../../src/core/trace-events.ts';
 import { formatToken } from '../../../../src/core/swarm/ca/tokens.ts';

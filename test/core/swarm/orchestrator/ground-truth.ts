@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { linesOf } from '../../../harness/replay/recording-files.ts';
-import { runScenarios, runTopic } from '../../../harness/vectors/files.ts';
-import { sharedPath } from '../../../harness/reference/shared-path.ts';
+import { linesOf } from '../../../real/replay/recording-files.ts';
+import { runScenarios, runTopic } from '../../../real/vectors/files.ts';
+import { sharedPath } from '../../../real/reference/shared-path.ts';
 
 const vectors = (): string => sharedPath('reference/swarmkit/vectors');
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scaleDownOrder, type Slot } from '../../../../src/core/swarm/orchestrator/slot.ts';
-import { toTask } from '../../../harness/vectors/swarm/normalise.ts';
+import { toTask } from '../../../real/vectors/swarm/normalise.ts';
 import { readRecording } from './ground-truth.ts';
 import { TestSwarm } from './test-swarm.ts';
 

@@ -52,7 +52,7 @@ describe('a rolling update', () => {
 	});
 
 	// After its last task starts, an update takes delay + monitor (5 s) to complete. If delay >= monitor, it takes 2 * delay
-	// + 1 s instead. A real swarm did the same (test/recordings).
+	// + 1 s instead. A real swarm did the same (test/real/recordings).
 	it.each([
 		[0, 5],
 		[2, 7],

@@ -5,7 +5,7 @@ import { Sim } from '../../../../src/core/sim/sim.ts';
 import { startVolumeEnforcer } from '../../../../src/core/swarm/orchestrator/volume-enforcer.ts';
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
 import type { Volume } from '../../../../src/core/swarm/objects.ts';
-import { toTask, toVolume } from '../../../harness/vectors/swarm/normalise.ts';
+import { toTask, toVolume } from '../../../real/vectors/swarm/normalise.ts';
 
 test('draining a cluster volume removes its active tasks, but not finished or unrelated ones', () => {
 	const sim = new Sim(1, v28_2.epochMs);

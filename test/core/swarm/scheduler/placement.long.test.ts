@@ -11,7 +11,7 @@ interface Spread {
 	slots: [number, string][];
 }
 
-/** Checks our scheduler for the properties shared by 302 placements on a real six-node swarm (test/recordings). */
+/** Checks our scheduler for the properties shared by 302 placements on a real six-node swarm (test/real/recordings). */
 describe('placement of replicas on six nodes', () => {
 	const recorded = readRecording<Spread>('spread');
 

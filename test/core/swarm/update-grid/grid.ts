@@ -3,7 +3,7 @@
 import type { Service } from '../../../../src/core/api/wire/service.ts';
 import type { Task } from '../../../../src/core/api/wire/task.ts';
 
-export const RECORDING = 'test/testdata/update-grid.jsonl';
+export const RECORDING = 'test/support/data/update-grid.jsonl';
 
 const RELEASES = {
 	'exits at once': `--args 'sh -c "exit 1"'`,

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { GRID, RECORDING, type Case, type Result } from './grid.ts';
 import { simulation } from './simulated.ts';
-import { IS_FULL } from '../../../tiers.ts';
+import { IS_FULL } from '../../../support/tiers.ts';
 
 const TRIES = 60;
 /** The grid's second round repeats the first with other policies and orders. */

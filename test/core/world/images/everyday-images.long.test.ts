@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 
-const FIELD = 'test/field/everyday/everyday-images.txt';
+const FIELD = 'test/real/field/everyday/everyday-images.txt';
 
 function newWorld(): World {
 	return new World({

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 
 /** Each case has an image with its options, and checks that must fail while it's starting. */
 const CHECKS: readonly (readonly [image: string, ...checks: string[]])[] = [

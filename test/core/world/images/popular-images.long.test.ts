@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 
 const PG = '-e POSTGRES_PASSWORD=x';
 /** Arguments for `docker run -d`. Databases also have a command to run in the container, and its expected output. */

@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 
-const SETS = JSON.parse(readFileSync('test/field/images-by-stack.json', 'utf8')) as Record<string, string[]>;
+const SETS = JSON.parse(readFileSync('test/real/field/images-by-stack.json', 'utf8')) as Record<string, string[]>;
 
 interface Service {
 	tag?: string;

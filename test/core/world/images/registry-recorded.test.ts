@@ -1,11 +1,11 @@
-// Compares simulated registries with a real recording (testdata/engine/registry-recorded.txt), command by command.
+// Compares simulated registries with a real recording (test/support/data/engine/registry-recorded.txt), command by command.
 // Digests, IDs, ages and the DNS server's address are masked.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 
 interface Recorded {
 	machine: string;
@@ -15,7 +15,7 @@ interface Recorded {
 
 test('registries respond like real ones to login, push, pull, run and services', () => {
 	const commands = recorded(
-		readFileSync(new URL('../../../testdata/engine/registry-recorded.txt', import.meta.url), 'utf8')
+		readFileSync(new URL('../../../support/data/engine/registry-recorded.txt', import.meta.url), 'utf8')
 	);
 	const world = new World({
 		version: RECORDING_VERSION,

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterShape } from '../../../../src/core/lesson/parse/cluster-yaml.ts';
 import { readRecording, RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run as play } from '../../../harness/replay/play.ts';
+import { run as play } from '../../../real/replay/play.ts';
 
 const MACHINES = {
 	a: { host: 11, public: '203.0.113.11', names: ['shop.example.com', '*.apps.example.com'] },

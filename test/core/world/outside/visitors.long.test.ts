@@ -7,7 +7,7 @@ import { causeChain } from '../../../../src/core/view/diagnosis/cause-chain.ts';
 import { explain } from '../../../../src/languages/narration/explain.ts';
 import { readRecording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { byTier } from '../../../tiers.ts';
+import { byTier } from '../../../support/tiers.ts';
 
 type Cluster = ReturnType<typeof createWorld>;
 

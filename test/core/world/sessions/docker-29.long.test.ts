@@ -1,4 +1,4 @@
-// Tests the visible changes in Docker 29. test/conformance/new-in-29.txt has the comparison with the real client.
+// Tests the visible changes in Docker 29. test/real/conformance/scripts/new-in-29.txt has the comparison with the real client.
 // Source for the engine's behaviour: moby docker-v29.5.2.
 import { describe, expect, test } from 'vitest';
 import { startMachines } from '../started-machines.ts';

@@ -1,4 +1,4 @@
-// Plays the stories in testdata/stories/exact. Apart from IDs, each command must print exactly what it did on a real swarm.
+// Plays the stories in test/support/data/stories/exact. Apart from IDs, each command must print exactly what it did on a real swarm.
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { World } from '../../../../src/common/eager-world.ts';
@@ -6,12 +6,12 @@ import { eraOf } from '../../../../src/core/era/eras.ts';
 import { quoteArguments } from '../../../../src/core/formats/shell-quote.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
-import { laboratoryImages, loadImages } from '../../../harness/replay/laboratory.ts';
-import { run } from '../../../harness/replay/play.ts';
-import { recordingsIn } from '../../../harness/replay/recording-files.ts';
-import { readLines } from '../../../harness/replay/recording-lines.ts';
+import { laboratoryImages, loadImages } from '../../../real/replay/laboratory.ts';
+import { run } from '../../../real/replay/play.ts';
+import { recordingsIn } from '../../../real/replay/recording-files.ts';
+import { readLines } from '../../../real/replay/recording-lines.ts';
 
-const STORIES = fileURLToPath(new URL('../../../testdata/stories/exact', import.meta.url));
+const STORIES = fileURLToPath(new URL('../../../support/data/stories/exact', import.meta.url));
 
 const withoutIds = (text: string): string => text.replace(/\b([0-9a-z]{25}|[0-9a-f]{64}|[0-9a-f]{12})\b/g, 'ID');
 

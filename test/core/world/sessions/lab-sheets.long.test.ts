@@ -1,4 +1,4 @@
-// Tests variations on the scripts in test/field/coursework. Gateways, ports, renaming and recovery were compared with
+// Tests variations on the scripts in test/real/field/coursework. Gateways, ports, renaming and recovery were compared with
 // Docker 20.10.24.
 import { describe, expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
 import type { MachineShape } from '../../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { withoutLoginWarning } from '../../../harness/login-warning.ts';
+import { withoutLoginWarning } from '../../../support/login-warning.ts';
 
 const MACHINES: MachineShape[] = [
 	{ name: 'moby', role: 'manager', host: 2 },

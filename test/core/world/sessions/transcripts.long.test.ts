@@ -1,8 +1,8 @@
-// Compares the sandbox's output with the transcripts in test/testdata/world, which were checked against recordings of a
+// Compares the sandbox's output with the transcripts in test/support/data/world, which were checked against recordings of a
 // real swarm. REWRITE=1 regenerates them.
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { runDataFile } from '../../../datadriven.ts';
+import { runDataFile } from '../../../support/datadriven.ts';
 import { Transcript } from '../transcript.ts';
 
 const FILES = {
@@ -40,7 +40,7 @@ const FILES = {
 describe('transcripts', () => {
 	test.each(Object.entries(FILES))('%s: %s', (name) => {
 		const transcript = new Transcript();
-		const path = fileURLToPath(new URL(`../../../testdata/world/${name}`, import.meta.url));
+		const path = fileURLToPath(new URL(`../../../support/data/world/${name}`, import.meta.url));
 		const { count, differences } = runDataFile(path, (input) => transcript.run(input));
 		console.log(`${name}: ${count} cases`);
 		expect(differences.join('\n')).toBe('');

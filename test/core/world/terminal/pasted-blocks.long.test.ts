@@ -1,10 +1,10 @@
-// Tests that blocks of commands without pauses print the same as on a real swarm, whose output is in testdata/pasted.
+// Tests that blocks of commands without pauses print the same as on a real swarm, whose output is in test/support/data/pasted.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-import { run } from '../../../harness/replay/play.ts';
+import { run } from '../../../real/replay/play.ts';
 
 const SEEDS = [1, 2, 3];
 
@@ -12,7 +12,7 @@ test.each([
 	{ file: 'existing-swarm', machine: 'mgr1', formed: true },
 	{ file: 'new-swarm', machine: 'wrk3', formed: false }
 ])('$file: a block of commands prints what a real swarm printed', ({ file, machine, formed }) => {
-	const recorded = readFileSync(new URL(`../../../testdata/pasted/${file}.txt`, import.meta.url), 'utf8');
+	const recorded = readFileSync(new URL(`../../../support/data/pasted/${file}.txt`, import.meta.url), 'utf8');
 	const blocks = recorded.split(/^\$ /m).slice(1);
 	for (const seed of SEEDS) {
 		const cluster = { machines: numberedMachines(3, 3), formed, network: '10.0.0.' };

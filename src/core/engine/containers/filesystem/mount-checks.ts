@@ -50,7 +50,7 @@ export function isMode(text: string): boolean {
 }
 
 /**
- * Validates binds and mounts. The messages are from Docker 20.10 (testdata/real-engine), and their order from moby
+ * Validates binds and mounts. The messages are from Docker 20.10 (test/support/data/real-engine), and their order from moby
  * volume/mounts/linux_parser.go.
  * @param exists checks whether a path exists on the host
  * @throws ApiError

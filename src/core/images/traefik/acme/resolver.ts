@@ -39,7 +39,7 @@ export function createResolvers(traefik: Instance, deliver: Deliver): Resolver[]
 
 /**
  * Obtains certificates for the routers that select it with `certResolver`. Source: Traefik pkg/provider/acme; recorded
- * in test/testdata/acme.
+ * in test/support/data/acme.
  */
 export class Resolver {
 	private readonly stored: StoredData;

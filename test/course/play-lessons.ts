@@ -1,0 +1,107 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { afterAll, expect, test } from 'vitest';
+import { renderReports, renderSteps, renderTally, type LessonReport } from '../../src/cli/lessons/report.ts';
+import { causeChecks } from './checkers/causes.ts';
+import { testWith } from './checkers/checked-play.ts';
+import { diagramChecks } from './checkers/diagrams.ts';
+import { errorOffers } from './checkers/error-offers.ts';
+import { guide } from './checkers/guide.ts';
+import { freeInvariants } from './checkers/invariants.ts';
+import { momentChecks } from './checkers/moments.ts';
+import { accountChecks } from './checkers/one-account.ts';
+import { replicasLayoutChecks } from './checkers/replicas-layout.ts';
+import { sameTrace } from './checkers/same-trace.ts';
+import { fitsStrip } from './checkers/strip.ts';
+import { COURSE, courseLesson } from './course.ts';
+import { guidedLessons } from './guided.ts';
+
+/** The chapters that `npm test` plays: the introduction, and those based on published articles. */
+const QUICK_CHAPTERS = [
+	'first-steps',
+	'deep-dive',
+	'accessing-services',
+	'classic-swarm',
+	'pi-swarm-mode',
+	'quick-start'
+];
+export const GUIDED_IDS = [...new Set(guidedLessons().files.map(({ id }) => id))];
+
+/** Whether `npm test` plays a lesson. */
+export const isQuickLesson = (id: string): boolean => QUICK_CHAPTERS.includes(COURSE.course.defaults.get(id)!.chapter);
+
+/**
+ * The only lesson that gets every check here. For the others, own-test.long.test.ts tries wrong attempts and
+ * alternative solutions, and goals/needless-commands.long.test.ts omits commands.
+ */
+const IN_FULL = 'first-swarm';
+/** Each lesson's minimum number of steps, checks and so on. REWRITE=1 raises the minimums to the current counts. */
+const FLOOR = 'test/course/floor.txt';
+const COUNTED = ['steps', 'checks', 'predictions', 'alternatives', 'wrongs', 'expects'] as const;
+type Counts = Record<(typeof COUNTED)[number], number>;
+
+function parseFloors(text: string): Map<string, Counts> {
+	const [, ...rows] = text.trim().split('\n');
+	return new Map(
+		rows.map((row) => {
+			const [lesson = '', ...numbers] = row.split(/\s+/);
+			return [lesson, Object.fromEntries(COUNTED.map((name, i) => [name, Number(numbers[i])])) as Counts];
+		})
+	);
+}
+
+function renderFloors(floors: ReadonlyMap<string, Counts>): string {
+	const rows = [...floors].sort(([a], [b]) => (a < b ? -1 : 1));
+	return `${[['lesson', ...COUNTED], ...rows.map(([lesson, counts]) => [lesson, ...COUNTED.map((name) => String(counts[name]))])].map((row) => row.join(' ')).join('\n')}\n`;
+}
+
+/**
+ * Adds a test for each lesson, which plays it once with all checkers attached.
+ * @returns the reports, which fill up as those tests run
+ */
+export function playLessons(ids: readonly string[]): LessonReport[] {
+	const reports: LessonReport[] = [];
+	const checkers = [
+		causeChecks().checker,
+		diagramChecks().checker,
+		accountChecks(),
+		momentChecks(),
+		replicasLayoutChecks(),
+		fitsStrip,
+		errorOffers,
+		guide,
+		freeInvariants,
+		sameTrace
+	];
+	afterAll(() => console.log(`\n${renderReports(reports)}\n${renderSteps(reports)}\n${renderTally(reports)}`));
+
+	test.each(ids)('%s passes its checks in every language', (id) => {
+		const languages = COURSE.files.filter((file) => file.id === id).map(courseLesson);
+		const own = testWith(
+			checkers,
+			languages,
+			id === IN_FULL ? { seeds: 1, mutate: () => true } : { seeds: 0, isQuick: true }
+		);
+		reports.push(...own);
+		expect(own).toHaveLength(languages.length);
+		expect(own.flatMap(({ problems }) => problems)).toEqual([]);
+		for (const report of own) {
+			expect(report.commands).toBeGreaterThan(0);
+			expect(report.checks).toBeGreaterThan(0);
+		}
+	});
+
+	test('no lesson has fewer steps or checks than floor.txt requires', () => {
+		const floors = parseFloors(readFileSync(FLOOR, 'utf8'));
+		expect(floors.size).toBeGreaterThan(0);
+		expect(reports.length).toBeGreaterThan(0);
+		for (const report of reports.filter(({ language }) => language === 'en')) {
+			const floor = floors.get(report.lesson);
+			if (floor)
+				for (const column of COUNTED)
+					expect(report[column], `${report.lesson}: ${column}`).toBeGreaterThanOrEqual(floor[column]);
+			floors.set(report.lesson, report);
+		}
+		if (process.env['REWRITE']) writeFileSync(FLOOR, renderFloors(floors));
+	});
+	return reports;
+}

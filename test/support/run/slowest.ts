@@ -1,0 +1,42 @@
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+
+/** The slowest test files. They start first, so that no worker is left running a long file at the end. */
+const SLOWEST = [
+	'course/lessons',
+	'course/own-test.long',
+	'course/lessons.long',
+	'real/replay/replay.long',
+	'stored/courses.long',
+	'cli/grade.long',
+	'real/conformance/client-29.long',
+	'core/limits/oversized.long',
+	'core/drill/kinds.long',
+	'cli/class/built-course.long',
+	'stored/command-9d972808.long',
+	'course/errors/real-client.long',
+	'real/field/scripts.long',
+	'stored/drill-attempts.long',
+	'core/swarm/update-grid/update-grid.long',
+	'real/replay/timings.long',
+	'browser/saved-work/promises-0.3.0',
+	'browser/saved-work/promises',
+	'browser/saved-work/promises-1.0.0',
+	'browser/saved-work/promises-1.7.0',
+	'browser/saved-work/promises-9d972808',
+	'browser/class/day',
+	'browser/class/homework',
+	'browser/engines/engines',
+	'browser/authoring/authoring',
+	'browser/class/help'
+];
+
+/** Runs the slowest files first, but keeps each Vitest project together, because workers only reuse modules within a project. */
+export class LongestFirst extends BaseSequencer {
+	override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+		const weight = ({ moduleId }: TestSpecification): number =>
+			SLOWEST.toReversed().findIndex((name) => moduleId.endsWith(`test/${name}.test.ts`));
+		return (await super.sort(files)).sort(
+			(a, b) => a.project.name.localeCompare(b.project.name) || weight(b) - weight(a)
+		);
+	}
+}
