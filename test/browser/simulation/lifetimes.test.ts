@@ -18,7 +18,7 @@ async function sandbox(): Promise<Page> {
 const go = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
 
 describe('pending work', () => {
-	it('stays with its session, for a file dropped on the editor and for the Share menu', { tags: 'full' }, async () => {
+	it('stays with its session, for a file dropped on the editor and for the Share menu', async () => {
 		const page = await sandbox();
 		const { promise: released, resolve: release } = Promise.withResolvers<void>();
 		await page.route('**/import-files-*.js', (route) => released.then(() => route.continue()));
@@ -45,7 +45,7 @@ describe('pending work', () => {
 		await expect.poll(note).toBe('hello');
 	});
 
-	it('finishes saving a picture after its menu has closed', { tags: 'full' }, async () => {
+	it('finishes saving a picture after its menu has closed', async () => {
 		const page = await sandbox();
 		await page.getByRole('button', { name: en.top.share }).click();
 		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
@@ -53,6 +53,29 @@ describe('pending work', () => {
 		const svg = await textOf(await downloadPicture(page, 'svg'));
 		expect(svg).toContain('wrk1');
 		expect(svg).not.toContain('NaN');
+	});
+
+	it("is saved if the page closes as soon as a script's command has ended", async () => {
+		const page = await site.open('#/sandbox');
+		// Hold back the worker's stream of messages, which can arrive later than its response to a call.
+		await page.evaluate(() => {
+			window.MessageChannel = class extends MessageChannel {
+				constructor() {
+					super();
+					this.port1.addEventListener('message', (event: MessageEvent<{ type?: string } | null>) => {
+						if (event.data?.type === 'recorded' && 'isLate' in window) event.stopImmediatePropagation();
+					});
+				}
+			};
+		});
+		await startSandbox(page, 1, 1);
+		const saved = await page.evaluate(async () => {
+			Object.assign(window, { isLate: true });
+			await window.swarmlab.run('echo mine > notes');
+			dispatchEvent(new Event('pagehide'));
+			return JSON.stringify(localStorage);
+		});
+		expect(saved).toContain('echo mine > notes');
 	});
 
 	it('waits for the cluster if a script runs a command right after a recording was opened', async () => {
@@ -69,7 +92,7 @@ describe('pending work', () => {
 	});
 });
 
-it('a lesson opens in the language that was chosen while it was loading', { tags: 'full' }, async () => {
+it('a lesson opens in the language that was chosen while it was loading', async () => {
 	const page = await site.open('#/lesson/first-swarm', { locale: 'zh-CN' });
 	const { promise: held, resolve: release } = Promise.withResolvers<void>();
 	await page.route(/incident-no-leader/, (route) => held.then(() => route.continue()));

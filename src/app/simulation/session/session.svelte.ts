@@ -479,24 +479,11 @@ export class Session {
 	}
 
 	private writeFile({ machine, path }: FileLocation, text: string): Promise<SaveFailure | undefined> {
-		return this.runActionNow(async () => {
-			const { recorded } = this;
-			const refusal = await this.call('writeFile', machine, path, text);
-			// Sync the recording before returning, because the editor then discards its draft.
-			await this.copyRecording(recorded);
-			return refusal;
-		});
+		return this.runActionNow(() => this.call('writeFile', machine, path, text));
 	}
 
 	fault(text: string): Promise<{ error?: string }> {
-		return this.runAction(async () => {
-			const { recorded } = this;
-			const result = await this.call('fault', text);
-			// Sync the recording before returning, so that an immediate reload restores the fault. The streamed input may
-			// arrive later than this response.
-			await this.copyRecording(recorded);
-			return result;
-		});
+		return this.runAction(() => this.call('fault', text));
 	}
 
 	/** Injects a fault for a control that has no place for an error. */
@@ -563,9 +550,14 @@ export class Session {
 		this.stills.close();
 		if (this.time.isInPast) return this.time.branchIfInPast().then(() => this.runActionNow(what));
 		this.time.clearRedo();
+		const { recorded } = this;
 		const input = what();
 		this.changed();
-		return input.finally(() => this.facts.flush());
+		return input.finally(async () => {
+			// The worker's report of the input can arrive after its response. Without this, an immediate reload would lose it.
+			await this.copyRecording(recorded);
+			this.facts.flush();
+		});
 	}
 
 	private uiState(recording: Recording): SessionUiState {
