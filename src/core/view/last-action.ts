@@ -1,10 +1,10 @@
 import type { ClusterView } from './cluster.ts';
 import { diagnoseHang } from './diagnosis/hangs.ts';
-import type { Deed } from './reducers/actions.ts';
+import type { Effect } from './reducers/actions.ts';
 
 /** What the user last did in this step, at the virtual time `t`. */
 export type LastAction = { t: number; seq: number } & (
-	| { is: 'done'; deeds: readonly Deed[] }
+	| { is: 'done'; effects: readonly Effect[] }
 	/** A command that's hanging, because its manager has no leader. */
 	| { is: 'waiting'; machine: string }
 );
@@ -19,7 +19,7 @@ export function lastActionIn(view: ClusterView, now: number): LastAction | undef
 	if (hanging && hanging.seq >= (action?.seq ?? 0))
 		return { is: 'waiting', t: hanging.at, seq: hanging.seq, machine: hanging.machine };
 	// What an incident's setup did is for the learner to find out.
-	if (!action || action.deeds.some(({ isHistory }) => isHistory)) return undefined;
+	if (!action || action.effects.some(({ isHistory }) => isHistory)) return undefined;
 	if (commands.findLast(({ seq }) => seq === action.seq)?.isHistory) return undefined;
 	return { is: 'done', ...action };
 }

@@ -102,7 +102,7 @@ describe('in a step about web', () => {
 	it('a mark gets a date, and ends with its condition or with the next action', () => {
 		const play = after(SCALE_API);
 		const { view } = play.world;
-		const mark = view.action!.deeds[0]!;
+		const mark = view.action!.effects[0]!;
 		expect([0, 10_000].map((ms) => standingOf(mark, view, mark.t + ms))).toEqual(['fresh', 'dated']);
 		expect(standingOf(mark, view, mark.t, { holds: false })).toBe('over');
 		play.attempt({ actions: [{ type: 'fault', text: 'power off wrk1' }] });

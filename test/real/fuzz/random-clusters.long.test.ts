@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { HAS_DESCRIPTION } from '../api-description/description.ts';
 import { problemText } from './cluster/invariants.ts';
-import { deedText } from './cluster/plan.ts';
+import { stepText } from './cluster/plan.ts';
 import { buildBuggySimulation, withSwitch, type BuggySimulation } from './cluster/seeded-bugs/build.ts';
 import { SEEDED_BUGS } from './cluster/seeded-bugs/bugs.ts';
 import { hunt, isFindable } from './cluster/seeded-bugs/hunt.ts';
@@ -37,7 +37,7 @@ test('random clusters never violate an invariant, and reach their desired state 
 		tally.add(plan, life);
 		if (life.problems.length > 0)
 			failures.push(
-				`seed ${seed}: ${life.problems.map(problemText).join('; ')}\n\t${plan.deeds.map(deedText).join('\n\t')}`
+				`seed ${seed}: ${life.problems.map(problemText).join('; ')}\n\t${plan.steps.map(stepText).join('\n\t')}`
 			);
 		if ((seed * REPLAYED) % 1 !== 0) continue;
 		replays++;
@@ -67,7 +67,7 @@ test.each(readdirSync(FOUND).filter((name) => name.endsWith('.json')))('regressi
 	expect(simulation.watchedRecording(recording).problems.map(problemText)).toEqual([]);
 });
 
-describe('seeded bugs', { tags: 'full' }, () => {
+describe('seeded bugs', () => {
 	const bugs = SEEDED_BUGS.filter(isFindable);
 	let tried = 0;
 	afterAll(() => console.log(`${bugs.length} of ${SEEDED_BUGS.length} seeded bugs, found with ${tried} clusters`));

@@ -6,7 +6,7 @@ import { runsClientFor } from './command-effects.ts';
 import type { Subject } from '../subject.ts';
 
 /** An event that is the direct result of something that the user did. */
-export type Deed = Extract<
+export type Effect = Extract<
 	SeenEvent,
 	{
 		type:
@@ -33,7 +33,7 @@ export interface ActionView {
 	seq: number;
 	t: number;
 	/** What it has done, oldest first. Only the first few are kept. */
-	deeds: readonly Deed[];
+	effects: readonly Effect[];
 }
 
 /** For each part of a subject, what the last action of this step that had any touched, and that action's `seq`. */
@@ -45,7 +45,7 @@ export const nothingTouched = (): Touched => ({
 	machines: { list: [], seq: 0 }
 });
 
-const MAX_DEEDS = 32;
+const MAX_EFFECTS = 32;
 
 /** Keeps `view.action` and `view.touched` up to date. */
 export function reduceActions(view: ClusterView, event: SeenEvent): void {
@@ -60,13 +60,13 @@ export function reduceActions(view: ClusterView, event: SeenEvent): void {
 		else view.lastSpecs.set(event.service.id, event.service);
 	}
 	if (!origin) return;
-	const deed = (names.length > 0 ? { ...event, names } : event) as Deed;
+	const effect = (names.length > 0 ? { ...event, names } : event) as Effect;
 	const { seq, t } = origin;
-	const earlier = view.action?.seq === seq ? view.action.deeds : [];
+	const earlier = view.action?.seq === seq ? view.action.effects : [];
 	// A command that keeps running mustn't displace a later action.
 	if (seq < (view.action?.seq ?? 0)) return;
-	view.action = { seq, t, deeds: earlier.length < MAX_DEEDS ? [...earlier, deed] : earlier };
-	const { services = [], ports = [], machines = [] } = subjectOfDeed(deed, view);
+	view.action = { seq, t, effects: earlier.length < MAX_EFFECTS ? [...earlier, effect] : earlier };
+	const { services = [], ports = [], machines = [] } = subjectOfEffect(effect, view);
 	const add = <T>(before: { list: readonly T[]; seq: number }, list: readonly T[]): typeof before =>
 		list.length === 0 ? before : { list: [...new Set([...(before.seq === seq ? before.list : []), ...list])], seq };
 	view.touched = {
@@ -91,7 +91,7 @@ function builtImages(after: readonly ImageName[], before: readonly ImageName[] =
 	return local(after).filter((name) => !local(before).includes(name));
 }
 
-/** Returns the action that an event is a deed of, if any. */
+/** Returns the action that an event is an effect of, if any. */
 function originOf(
 	event: SeenEvent,
 	{ commands, action, machines, images }: ClusterView
@@ -126,7 +126,7 @@ function originOf(
 			if (event.taskId === '' || (event.state !== 'exited' && event.state !== 'paused')) return undefined;
 			const command = running((one) => one.hasWritten === true && !one.hasEntered && one.machine === event.where);
 			// While a command waits for a service to converge, it's Swarm that stops containers.
-			const isWaiting = command?.seq === action?.seq && action?.deeds.some(({ type }) => type !== 'container');
+			const isWaiting = command?.seq === action?.seq && action?.effects.some(({ type }) => type !== 'container');
 			return isWaiting ? undefined : command;
 		}
 		case 'journey':
@@ -142,31 +142,31 @@ function originOf(
 	}
 }
 
-function subjectOfDeed(deed: Deed, view: ClusterView): Partial<Subject> {
+function subjectOfEffect(effect: Effect, view: ClusterView): Partial<Subject> {
 	const serviceOfTask = (name: string): string => name.replace(/\..*/, '');
-	switch (deed.type) {
+	switch (effect.type) {
 		case 'fault': {
-			const words = deed.text.split(/[\s|]+/);
-			const machines = [...words, deed.leader ?? ''].filter((word) => view.machines.has(word));
+			const words = effect.text.split(/[\s|]+/);
+			const machines = [...words, effect.leader ?? ''].filter((word) => view.machines.has(word));
 			return {
 				machines,
-				services: deed.text.startsWith('kill task ') ? words.slice(2).map(serviceOfTask) : []
+				services: effect.text.startsWith('kill task ') ? words.slice(2).map(serviceOfTask) : []
 			};
 		}
 		case 'service.change':
-			return { services: [deed.service.name] };
+			return { services: [effect.service.name] };
 		case 'node.spec':
-			return { machines: [deed.node.hostname] };
+			return { machines: [effect.node.hostname] };
 		case 'container':
-			return deed.taskId === '' ? {} : { services: [serviceOfTask(deed.name)] };
+			return effect.taskId === '' ? {} : { services: [serviceOfTask(effect.name)] };
 		case 'journey': {
-			const [first] = deed.hops;
-			return deed.from.kind !== 'container' && first?.to?.machine && first.port > 0 ? { ports: [first.port] } : {};
+			const [first] = effect.hops;
+			return effect.from.kind !== 'container' && first?.to?.machine && first.port > 0 ? { ports: [first.port] } : {};
 		}
 		case 'visitors':
-			return /^\d+$/.test(deed.site) ? { ports: [Number(deed.site)] } : {};
+			return /^\d+$/.test(effect.site) ? { ports: [Number(effect.site)] } : {};
 		case 'net.firewall':
-			return { machines: [deed.where] };
+			return { machines: [effect.where] };
 		case 'object.change':
 		case 'image.list':
 		case 'image.transfer':

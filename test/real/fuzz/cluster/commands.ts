@@ -133,7 +133,7 @@ const WEIGHTED = COMMAND_NAMES.flatMap((name) =>
 	Array<string>(LOOKS.test(name) ? 1 : 2 * (OFTEN[name] ?? 1)).fill(name)
 );
 
-export interface Deed {
+export interface RandomCommand {
 	name: string;
 	machine: string;
 	command: string;
@@ -143,7 +143,7 @@ export interface Deed {
  * Generates a random swarm command, and picks a machine to run it on.
  * @param isLossy whether the network is currently dropping messages
  */
-export function randomCommand(names: readonly string[], isLossy: boolean, rng: Rng): Deed {
+export function randomCommand(names: readonly string[], isLossy: boolean, rng: Rng): RandomCommand {
 	let name = WEIGHTED[rng.int(WEIGHTED.length)]!;
 	// Don't promote nodes on a lossy network. If a lone manager adds a second Raft member and its reply is lost, the swarm
 	// loses quorum for good, because the new member can't retry without a leader. Real SwarmKit has the same problem.

@@ -5,7 +5,7 @@ import { COMMAND_NAMES } from './commands.ts';
 import { FAULT_NAMES } from './faults.ts';
 import { INVARIANTS, problemText, type Problem } from './invariants.ts';
 import { live, type Life } from './live.ts';
-import { deedText, planOf, type Plan } from './plan.ts';
+import { stepText, planOf, type Plan } from './plan.ts';
 import { RESTORE_NAMES } from './restores.ts';
 
 const zeros = (names: readonly string[]): Map<string, number> => new Map(names.map((name) => [name, 0]));
@@ -19,11 +19,11 @@ export class Tally {
 	readonly faults = zeros(FAULT_NAMES);
 	readonly checks = zeros(INVARIANTS);
 
-	add({ deeds }: Plan, { commits, checks, problems }: Life): void {
+	add({ steps }: Plan, { commits, checks, problems }: Life): void {
 		this.seeds++;
 		this.commits += commits;
 		if (problems.length > 0) this.failures++;
-		for (const deed of deeds) count('fault' in deed ? this.faults : this.commands, deed.name, 1);
+		for (const step of steps) count('fault' in step ? this.faults : this.commands, step.name, 1);
 		for (const [name, times] of Object.entries(checks)) count(this.checks, name, times);
 	}
 
@@ -77,7 +77,7 @@ export function fuzzCluster(
 		writeFileSync(file, JSON.stringify(live(short).recording));
 		const clusters = `${short.managers} managers, ${short.workers} workers`;
 		say(
-			`It still fails with ${clusters} and:\n  ${short.deeds.map(deedText).join('\n  ')}\nOpen ${file} in the page to see it.\n`
+			`It still fails with ${clusters} and:\n  ${short.steps.map(stepText).join('\n  ')}\nOpen ${file} in the page to see it.\n`
 		);
 	}
 	return tally;
@@ -86,9 +86,9 @@ export function fuzzCluster(
 /** Shrinks a plan to the steps that are needed to reproduce the same violation. */
 export function shortened(plan: Plan, { problems }: Pick<Life, 'problems'>): Plan {
 	const rule = kindOf(problems[0]!);
-	const isSame = (deeds: Plan['deeds']): boolean =>
-		live({ ...plan, deeds }).problems.some((problem) => kindOf(problem) === rule);
-	return { ...plan, deeds: shortestThat(plan.deeds, isSame) };
+	const isSame = (steps: Plan['steps']): boolean =>
+		live({ ...plan, steps }).problems.some((problem) => kindOf(problem) === rule);
+	return { ...plan, steps: shortestThat(plan.steps, isSame) };
 }
 
 /** Strips the time, names and numbers from a problem, so that similar problems compare equal. */

@@ -34,7 +34,7 @@ export interface Life {
  * Runs a plan on a cluster, repairs the cluster and lets it settle. Invariants are checked throughout.
  * @param onFormed called after the cluster has formed, before the plan's first step
  */
-export function live({ seed, managers, workers, deeds, oversized = [] }: Plan, onFormed = (): void => {}): Life {
+export function live({ seed, managers, workers, steps, oversized = [] }: Plan, onFormed = (): void => {}): Life {
 	const cluster = { machines: numberedMachines(managers, workers), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({
 		version: RECORDING_VERSION,
@@ -47,10 +47,10 @@ export function live({ seed, managers, workers, deeds, oversized = [] }: Plan, o
 	});
 	onFormed();
 	const { findings, commits } = watched(world, (look) => {
-		for (const deed of deeds) {
-			if ('fault' in deed) world.fault(deed.fault);
-			else world.run(deed.machine, withSecrets(deed.command, world), () => {});
-			world.sim.runUntil(world.sim.now + deed.waitMs);
+		for (const step of steps) {
+			if ('fault' in step) world.fault(step.fault);
+			else world.run(step.machine, withSecrets(step.command, world), () => {});
+			world.sim.runUntil(world.sim.now + step.waitMs);
 		}
 		world.fault('repair');
 		remove(oversized, world);

@@ -2,23 +2,23 @@ import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { randomCommand } from './commands.ts';
 import { randomFault } from './faults.ts';
-import { restoringDeeds } from './restores.ts';
+import { restoringSteps } from './restores.ts';
 
 /** One step of a plan: a command or fault, and how long to wait after it. */
-export type Deed = { name: string; waitMs: number } & ({ machine: string; command: string } | { fault: string });
+export type Step = { name: string; waitMs: number } & ({ machine: string; command: string } | { fault: string });
 
 /** A cluster's size and the steps to run on it. Any step can be removed to minimize a failure. */
 export interface Plan {
 	seed: number;
 	managers: number;
 	workers: number;
-	deeds: readonly Deed[];
+	steps: readonly Step[];
 	/** Services that may never fit. They're removed after the last repair, as soon as there's a leader. */
 	oversized?: readonly string[];
 }
 
 const MANAGERS = [1, 3, 3, 3, 3, 3, 5] as const;
-const DEEDS = 11;
+const STEPS = 11;
 const LONGEST_WAIT_MS = 7_000;
 /** A shorter maximum wait, used for a third of the steps so that operations overlap. */
 const HURRIED_MS = 300;
@@ -36,48 +36,48 @@ export function planOf(seed: number): Plan {
 	const workers = rng.int(3);
 	const names = numberedMachines(managers, workers).map(({ name }) => name);
 	if (seed % CROWDED_EVERY === 0)
-		return { seed, managers, workers, deeds: crowdedDeeds(names, rng), oversized: CROWDED_SERVICES };
-	const deeds: Deed[] = [firstService(names, rng)];
-	if (seed % RESTORED_EVERY === 0) return { seed, managers, workers, deeds: [...deeds, ...restoringDeeds(names, rng)] };
+		return { seed, managers, workers, steps: crowdedSteps(names, rng), oversized: CROWDED_SERVICES };
+	const steps: Step[] = [firstService(names, rng)];
+	if (seed % RESTORED_EVERY === 0) return { seed, managers, workers, steps: [...steps, ...restoringSteps(names, rng)] };
 	let isLossy = false;
-	while (deeds.length < DEEDS) {
+	while (steps.length < STEPS) {
 		const waitMs = rng.int(rng.int(3) === 0 ? HURRIED_MS : LONGEST_WAIT_MS);
 		if (rng.int(5) < 3) {
-			deeds.push({ ...randomCommand(names, isLossy, rng), waitMs });
+			steps.push({ ...randomCommand(names, isLossy, rng), waitMs });
 			continue;
 		}
 		const fault = randomFault(names, rng);
 		if (fault.name === 'heal' || fault.name === 'repair') isLossy = false;
 		else if (fault.name.startsWith('drop')) isLossy = true;
-		deeds.push({ ...fault, waitMs });
+		steps.push({ ...fault, waitMs });
 	}
-	return { seed, managers, workers, deeds };
+	return { seed, managers, workers, steps };
 }
 
 /** Returns a plan's first step, which creates a service so that faults have tasks to affect. */
-function firstService(names: readonly string[], rng: Rng): Deed {
+function firstService(names: readonly string[], rng: Rng): Step {
 	const port = ['', '-p 80 ', '-p 8000:80 '][rng.int(3)]!;
 	const command = `docker service create -d --name web --replicas ${1 + rng.int(5)} ${port}nginx`;
 	return { name: 'service create', machine: names[0]!, command, waitMs: rng.int(LONGEST_WAIT_MS) };
 }
 
 /** Returns steps in which tasks, services, nodes and containers compete for the addresses of two small networks. */
-function crowdedDeeds(names: readonly string[], rng: Rng): Deed[] {
-	const run = (name: string, rest: string, waitMs = 1000): Deed => ({
+function crowdedSteps(names: readonly string[], rng: Rng): Step[] {
+	const run = (name: string, rest: string, waitMs = 1000): Step => ({
 		name,
 		machine: names[0]!,
 		command: `docker ${name} ${rest}`,
 		waitMs
 	});
 	const modes = ['--endpoint-mode vip', '--endpoint-mode dnsrr', '-p 80'];
-	const deeds = CROWDED_SERVICES.flatMap((service, n) => [
+	const steps = CROWDED_SERVICES.flatMap((service, n) => [
 		run('network create', `-d overlay --attachable --subnet 10.9.${n}.0/29 net${n}`),
 		run(
 			'service create',
 			`-d --name ${service} --replicas ${2 + rng.int(6)} ${modes[rng.int(3)]!} --network net${n} nginx`
 		)
 	]);
-	while (deeds.length < DEEDS) {
+	while (steps.length < STEPS) {
 		const n = rng.int(2);
 		const service = CROWDED_SERVICES[n]!;
 		const choices = [
@@ -89,12 +89,12 @@ function crowdedDeeds(names: readonly string[], rng: Rng): Deed[] {
 			randomFault(names, rng)
 		];
 		// A task is only rejected after it has waited 30 seconds for its node to get an address.
-		deeds.push({ ...choices[rng.int(choices.length)]!, waitMs: rng.int(20_000) });
+		steps.push({ ...choices[rng.int(choices.length)]!, waitMs: rng.int(20_000) });
 	}
 	// A new leader has to find out which addresses are in use.
-	for (const name of ['kill', 'start']) deeds.push({ name, fault: `${name} ${names[0]!}`, waitMs: 5000 });
-	return [...deeds, { name: 'repair', fault: 'repair', waitMs: 60_000 }];
+	for (const name of ['kill', 'start']) steps.push({ name, fault: `${name} ${names[0]!}`, waitMs: 5000 });
+	return [...steps, { name: 'repair', fault: 'repair', waitMs: 60_000 }];
 }
 
-export const deedText = (deed: Deed): string =>
-	'fault' in deed ? `fault ${deed.fault}` : `${deed.machine}$ ${deed.command}`;
+export const stepText = (step: Step): string =>
+	'fault' in step ? `fault ${step.fault}` : `${step.machine}$ ${step.command}`;

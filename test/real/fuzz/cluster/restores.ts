@@ -1,7 +1,7 @@
 import type { Rng } from '../../../../src/core/sim/rng.ts';
 import { randomCommand, UNLOCK_KEY } from './commands.ts';
 import { randomFault } from './faults.ts';
-import type { Deed } from './plan.ts';
+import type { Step } from './plan.ts';
 
 const BACK_UP = 'tar -czf swarm.bkp -C /var/lib/docker swarm';
 /** Takes a manager's disk back in time, which Raft relies on never happening. */
@@ -11,20 +11,20 @@ export const RESTORE =
 export const RESTORE_NAMES = ['back up', 'restore'];
 
 /** Returns steps that back up the managers, change the swarm, and then restore some of them while the others are away or not. */
-export function restoringDeeds(names: readonly string[], rng: Rng): Deed[] {
+export function restoringSteps(names: readonly string[], rng: Rng): Step[] {
 	const managers = rng.shuffle(names.filter((name) => name.startsWith('mgr')));
 	const restored = managers.slice(0, 1 + rng.int(managers.length));
 	const survivors = managers.slice(restored.length);
-	const run = (name: string, machine: string, command: string): Deed => ({
+	const run = (name: string, machine: string, command: string): Step => ({
 		name,
 		machine,
 		command,
 		waitMs: rng.int(4000)
 	});
-	const commands = (count: number): Deed[] =>
+	const commands = (count: number): Step[] =>
 		Array.from({ length: count }, () => ({ ...randomCommand(names, false, rng), waitMs: rng.int(4000) }));
-	const fault = (name: string, rest: string): Deed => ({ name, fault: `${name} ${rest}`.trimEnd(), waitMs: 1000 });
-	const unlock = (machine: string): Deed => run('swarm unlock', machine, `echo ${UNLOCK_KEY} | docker swarm unlock`);
+	const fault = (name: string, rest: string): Step => ({ name, fault: `${name} ${rest}`.trimEnd(), waitMs: 1000 });
+	const unlock = (machine: string): Step => run('swarm unlock', machine, `echo ${UNLOCK_KEY} | docker swarm unlock`);
 	const isLocked = rng.int(4) === 0;
 	const absence = [
 		[],
