@@ -7,7 +7,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { BUGS, faultySite } from '../support/faulty-site.ts';
 import { waitForMachines, throttled } from '../support/waits.ts';
-import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
+import { connectToChromium } from '../support/shared-browser.ts';
 
 const eager = (options: string): string => `<swarm-lab ${options} loading="eager"></swarm-lab>`;
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
@@ -26,7 +26,7 @@ let page: Page;
 beforeAll(async () => {
 	lab = await serveLab(copySite());
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = throttled(await connectToChromium(LITTLE_MOTION));
+	browser = throttled(await connectToChromium('reduce'));
 	system = await browser.newBrowserCDPSession();
 });
 afterEach(async () => {
@@ -68,8 +68,11 @@ async function sharedWorkers(): Promise<string[]> {
 		.map(({ targetId }) => targetId);
 }
 
-/** Counts the simulated processes in a worker's heap by counting generator objects, since no other generators live long. */
-async function processesIn(worker: string): Promise<number> {
+/**
+ * Counts the maps in a worker's heap that have a machine's name as a key. The size of the whole heap would say nothing about
+ * one lab, because the others keep making copies of their clusters for Undo.
+ */
+async function mapsWith(machine: string, worker: string): Promise<number> {
 	const { sessionId } = await system.send('Target.attachToTarget', { targetId: worker, flatten: false });
 	let calls = 0;
 	const ask = <Answer>(method: string, params: object): Promise<Answer> =>
@@ -85,17 +88,18 @@ async function processesIn(worker: string): Promise<number> {
 		});
 	type Evaluated = { result: { objectId: string; value: number } };
 	const { result: prototype } = await ask<Evaluated>('Runtime.evaluate', {
-		expression: 'Object.getPrototypeOf(function* () {}).prototype'
+		expression: 'Map.prototype'
 	});
 	const { objects } = await ask<{ objects: { objectId: string } }>('Runtime.queryObjects', {
 		prototypeObjectId: prototype.objectId
 	});
 	const { result: count } = await ask<Evaluated>('Runtime.callFunctionOn', {
 		objectId: objects.objectId,
-		functionDeclaration: 'function () { return this.length; }',
+		// A subclass's prototype is listed too, but isn't a map.
+		functionDeclaration: `function () { return this.filter((map) => !Object.hasOwn(map, 'constructor') && map.has('${machine}')).length; }`,
 		returnByValue: true
 	});
-	// Release the debugger's list, which would keep the processes from being garbage collected.
+	// Release the debugger's list, which would keep the maps from being garbage collected.
 	await ask('Runtime.releaseObject', { objectId: objects.objectId });
 	await system.send('Target.detachFromTarget', { sessionId });
 	return count.value;
@@ -116,14 +120,14 @@ it('runs all labs of a post in one worker, and frees what belonged to a lab that
 	await type(large!, 'echo fr""ee\r');
 	await expect.poll(() => screen(large!)).toMatch(/\nfree\n/);
 
-	const before = await processesIn(worker!);
+	expect(await mapsWith('mgr3', worker!)).toBeGreaterThan(0);
 	await page.evaluate(() => document.querySelectorAll('swarm-lab')[1]!.remove());
-	await expect.poll(() => processesIn(worker!)).toBeLessThan(before * 0.8);
+	await expect.poll(() => mapsWith('mgr3', worker!)).toBe(0);
 	expect(await run(small!, 'docker service ls --format {{.Name}}')).toBe('web\n');
 	expect(await sharedWorkers()).toEqual([worker]);
 });
 
-it('keeps the other labs running when one lab halts the shared worker', { tags: 'full' }, async () => {
+it('keeps the other labs running when one lab halts the shared worker', async () => {
 	const [bad, good] = await openPost('two');
 	await run(good!, 'docker service create --detach --name web nginx');
 	await page.evaluate(() =>
@@ -140,7 +144,7 @@ it('keeps the other labs running when one lab halts the shared worker', { tags: 
 	expect(failed).toEqual([true, false]);
 });
 
-it("keeps a lab's inputs from just before the worker halted", { tags: 'full' }, async () => {
+it("keeps a lab's inputs from just before the worker halted", async () => {
 	const [bad, good] = await openPost('two');
 	// Run commands first, so that no lazy loading delays the inputs below.
 	await run(bad!, 'echo a');
@@ -180,7 +184,7 @@ const recordingOf = (seed: number, managers: number): Recording => ({
 	end: 90_000
 });
 
-it('replays three recordings concurrently, with the same traces as separately', { tags: 'full' }, async () => {
+it('replays three recordings concurrently, with the same traces as separately', async () => {
 	await openPost('two');
 	const worker = lab.requested.findLast((path) => /\/worker-[^/]*\.js$/.test(path))!;
 	const recordings = [recordingOf(1, 3), recordingOf(2, 1), recordingOf(3, 3)];
