@@ -72,7 +72,7 @@ async function choose(frame: FrameLocator, menu: string, row: string): Promise<v
 	await frame.getByRole('menuitem', { name: row }).click();
 }
 
-it("a figure takes its own height, and follows the page's width, theme and language", { tags: 'full' }, async () => {
+it("a figure takes its own height, and follows the page's width, theme and language", async () => {
 	const page = await openPost(SCRIPT + QUORUM);
 	const frame = frameIn(page);
 	await ready(page);
@@ -104,7 +104,7 @@ it("the static picture has the right height if the figure's scripts fail to load
 	await fitted(frameIn(page));
 });
 
-it("a figure's embed codes work, and the plain one even without JavaScript", { tags: 'full' }, async () => {
+it("a figure's embed codes work, and the plain one even without JavaScript", async () => {
 	const page = await openPost('<iframe src="LAB/embed.html?figure=quorum" width="700" height="800"></iframe>');
 	const frame = frameIn(page);
 	await frame.locator('[data-figure=awake]').waitFor();
@@ -141,7 +141,7 @@ it("the manual's own figure plays, is saved as SVG and PNG, and opens with a ter
 	expect(complaints).toEqual([]);
 });
 
-it('figures in a code block and as bare text share one worker', { tags: 'full' }, async () => {
+it('figures in a code block and as bare text share one worker', async () => {
 	const text = OWN.replace(/<[^>]*>/g, '');
 	const page = await openPost(
 		`${SCRIPT}<swarm-lab figure><pre><code>${text}</code></pre></swarm-lab><swarm-lab figure>${text.replace('start: 4', 'start: 2')}</swarm-lab>`
@@ -164,14 +164,14 @@ it('an error names its line, and a misspelled name gets a suggestion', async () 
 	await picture(page, 'embedded mistakes');
 });
 
-it('a command that fails is listed below the figure', { tags: 'full' }, async () => {
+it('a command that fails is listed below the figure', async () => {
 	const page = await openPost(SCRIPT + OWN.replace('--replicas', '--replicsa'));
 	await expect.poll(() => heard.error.join()).toMatch(/Line 7: [^]*unknown flag: --replicsa/);
 	await frameIn(page).getByText('unknown flag').filter({ visible: true }).waitFor();
 	await fitted(frameIn(page));
 });
 
-it('figures also play inline, without a frame', { tags: 'full' }, async () => {
+it('figures also play inline, without a frame', async () => {
 	const host = await serveLab(DIST);
 	onTestFinished(() => host.close());
 	const inline = await openPost(
@@ -186,7 +186,7 @@ it('figures also play inline, without a frame', { tags: 'full' }, async () => {
 	expect(complaints).toEqual([]);
 });
 
-it('a figure plays by itself in a sandboxed frame', { tags: 'full' }, async () => {
+it('a figure plays by itself in a sandboxed frame', async () => {
 	const host = await serveLab(DIST);
 	onTestFinished(() => host.close());
 	const boxed =
@@ -198,7 +198,7 @@ it('a figure plays by itself in a sandboxed frame', { tags: 'full' }, async () =
 		.toMatch(/^(playing|ended)$/);
 });
 
-it("a figure that hasn't played is saved with all of its marks", { tags: 'full' }, async () => {
+it("a figure that hasn't played is saved with all of its marks", async () => {
 	const page = await openPost(`${SCRIPT}<swarm-lab figure="log"></swarm-lab>`);
 	await ready(page);
 	await choose(frameIn(page), en.share, en.save);

@@ -77,32 +77,28 @@ it('offers to watch a lesson that has `watch`', async () => {
 		.toEqual(['Watch', 'Start the lab', 'Start the lab']);
 });
 
-it(
-	'the copy from `site --posts` runs a post, opens its link, and says why it has no lesson or figure',
-	{ tags: 'full' },
-	async () => {
-		const out = mkdtempSync(join(tmpdir(), 'swarmlab-embed-'));
-		const host = await serveStatic(out);
-		onTestFinished(() => (host.close(), rmSync(out, { recursive: true })));
-		const { stdout } = await swarmlab('site', '--posts', '--out', out, '--url', host.origin);
-		const others = '<swarm-lab lesson="first-swarm"></swarm-lab><swarm-lab figure="quorum"></swarm-lab>';
-		const page = await openPost(`${stdout.match(/^<.*/gm)!.join('')}<pre>$ docker node ls</pre>${others}`, host.origin);
-		await page.getByText('doesn\'t have the lesson "first-swarm"').waitFor();
-		await page.getByText('This copy of Swarmlab has no figures').waitFor();
+it('the copy from `site --posts` runs a post, opens its link, and says why it has no lesson or figure', async () => {
+	const out = mkdtempSync(join(tmpdir(), 'swarmlab-embed-'));
+	const host = await serveStatic(out);
+	onTestFinished(() => (host.close(), rmSync(out, { recursive: true })));
+	const { stdout } = await swarmlab('site', '--posts', '--out', out, '--url', host.origin);
+	const others = '<swarm-lab lesson="first-swarm"></swarm-lab><swarm-lab figure="quorum"></swarm-lab>';
+	const page = await openPost(`${stdout.match(/^<.*/gm)!.join('')}<pre>$ docker node ls</pre>${others}`, host.origin);
+	await page.getByText('doesn\'t have the lesson "first-swarm"').waitFor();
+	await page.getByText('This copy of Swarmlab has no figures').waitFor();
 
-		const missing: string[] = [];
-		page.context().on('response', (response) => {
-			if (response.status() === 404 && !response.url().endsWith('favicon.ico')) missing.push(response.url());
-		});
-		await page.locator('swarm-lab-run button.run').click();
-		await page.locator('swarm-lab-run[data-state=done]').waitFor({ state: 'attached' });
-		await page.goto(await page.evaluate<string>(`document.querySelector('swarm-lab').share()`), {
-			waitUntil: 'commit'
-		});
-		await page.locator('.xterm-rows', { hasText: 'Leader' }).waitFor();
-		expect(missing).toEqual([]);
-	}
-);
+	const missing: string[] = [];
+	page.context().on('response', (response) => {
+		if (response.status() === 404 && !response.url().endsWith('favicon.ico')) missing.push(response.url());
+	});
+	await page.locator('swarm-lab-run button.run').click();
+	await page.locator('swarm-lab-run[data-state=done]').waitFor({ state: 'attached' });
+	await page.goto(await page.evaluate<string>(`document.querySelector('swarm-lab').share()`), {
+		waitUntil: 'commit'
+	});
+	await page.locator('.xterm-rows', { hasText: 'Leader' }).waitFor();
+	expect(missing).toEqual([]);
+});
 
 it.each([
 	['', 'There\'s no lesson called "<b>$&".'],
@@ -115,13 +111,13 @@ it.each([
 	expect(await page.locator('iframe').count()).toBe(0);
 });
 
-it.each(['embed', 'embed-live'])('a plain frame with %s.html reports the error too', { tags: 'full' }, async (file) => {
+it.each(['embed', 'embed-live'])('a plain frame with %s.html reports the error too', async (file) => {
 	const page = await openPost(`<iframe src="LAB/${file}.html?lesson=frist-swarm"></iframe>`);
 	await page.frameLocator('iframe').getByText('no lesson called "frist-swarm"').first().waitFor();
 	await expect.poll(() => errors.join()).toContain('no lesson called "frist-swarm"');
 });
 
-it('a link to another lesson opens that lesson on the full site', { tags: 'full' }, async () => {
+it('a link to another lesson opens that lesson on the full site', async () => {
 	const page = await openPost(
 		'<iframe src="LAB/embed-live.html?lesson=live-domain" width="900" height="600"></iframe>'
 	);
@@ -166,7 +162,7 @@ function unreadable(previews: Element[]): string[] {
 	});
 }
 
-it('no preview clips or overlaps a text at 360 and 720 pixels, and no image does', { tags: 'full' }, async () => {
+it('no preview clips or overlaps a text at 360 and 720 pixels, and no image does', async () => {
 	const files = readdirSync(join(DIST, 'embed'));
 	const lessons = files.filter((name) => /^[^_].*\.js$/.test(name)).map((name) => `lesson="${name.slice(0, -3)}"`);
 	const tags = [...lessons, 'drill', 'cluster="1m"', 'cluster="5m4w"', 'cluster="7m25w"'].flatMap((what) =>
@@ -187,7 +183,7 @@ it('no preview clips or overlaps a text at 360 and 720 pixels, and no image does
 	console.log(`${tags.length} previews at two widths, ${images.length} images`);
 });
 
-it('an incident can be repaired in a post', { tags: 'full' }, async () => {
+it('an incident can be repaired in a post', async () => {
 	const page = await openPost(`${SCRIPT}<swarm-lab lesson="incident-old-prices" variant="2"></swarm-lab>`);
 	await page.getByRole('button', { name: 'Start the lab' }).click();
 	const frame = page.frameLocator('iframe');
@@ -212,7 +208,7 @@ it('an incident can be repaired in a post', { tags: 'full' }, async () => {
 	expect(errors).toEqual([]);
 });
 
-it("the fire drill tests a post's stack file, shows a run, and comes back", { tags: 'full' }, async () => {
+it("the fire drill tests a post's stack file, shows a run, and comes back", async () => {
 	const stack = 'services:\n  web:\n    image: nginx:1.28-alpine\n    ports: ["80:80"]\n';
 	const page = await openPost(`${SCRIPT}<pre>${stack}</pre><swarm-lab drill for="prev"></swarm-lab>`);
 	await page.getByRole('button', { name: 'Test this stack file' }).click();

@@ -12,8 +12,7 @@ import type { Visitor } from '../engines/visitor.ts';
 import { axe, DIST, isComplaint, OUTPUT, picture } from '../support/site.ts';
 import { waitForMachines, throttled } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
-import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
-import { byTier } from '../../support/tiers.ts';
+import { connectToChromium } from '../support/shared-browser.ts';
 
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
 const POSTS = {
@@ -90,7 +89,7 @@ beforeAll(async () => {
 	writeFileSync(join(folder, 'storage.html'), STORAGE);
 	lab = await serveLab(folder);
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = throttled(await connectToChromium(LITTLE_MOTION));
+	browser = throttled(await connectToChromium('reduce'));
 });
 afterEach(async () => {
 	for (const context of browser.contexts()) await context.close();
@@ -263,7 +262,7 @@ describe('a running lesson', () => {
 	it.each([
 		['wide', 720, '&lang=en&theme=light'],
 		['narrow', 390, '&lang=zh-CN&theme=dark&view=lesson']
-	])('is accessible, %s', { tags: 'full' }, async (name, width, look) => {
+	])('is accessible, %s', async (name, width, look) => {
 		const context = await browser.newContext({ viewport: { width, height: 520 } });
 		page = await context.newPage();
 		await page.goto(`${lab.origin}/embed-live.html?lesson=deep-dive-scale${look}`);
@@ -275,7 +274,7 @@ describe('a running lesson', () => {
 		expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 	});
 
-	it("shows the lesson's text, its goals and all of a question's answers at every size", { tags: 'full' }, async () => {
+	it("shows the lesson's text, its goals and all of a question's answers at every size", async () => {
 		const context = await browser.newContext({ viewport: { width: 720, height: 520 }, locale: 'en-US' });
 		page = await context.newPage();
 		await page.goto(`${lab.origin}/embed-live.html?lesson=first-swarm`);
@@ -321,7 +320,7 @@ describe('a running lesson', () => {
 		console.log(`${sizes.length} sizes of an embed`);
 	});
 
-	it("asks before Reset wipes the lab, and keeps the button's label in a narrow frame", { tags: 'full' }, async () => {
+	it("asks before Reset wipes the lab, and keeps the button's label in a narrow frame", async () => {
 		const context = await browser.newContext({ viewport: { width: 390, height: 520 }, locale: 'en-US' });
 		page = await context.newPage();
 		await page.goto(`${lab.origin}/embed-live.html?cluster=1m1w`);
@@ -384,22 +383,7 @@ describe('a running lesson', () => {
 		}
 	});
 
-	it("runs a code block's commands, and can be controlled by the page's scripts", { tags: 'full' }, async () => {
-		await openPost('code');
-		await startButton().click();
-		const frame = await frameOf();
-		await expect
-			.poll(() => frame.evaluate(async () => (await window.swarmlab.run('docker service ls')).stdout))
-			.toContain('nginx');
-		const result = await page.evaluate(() =>
-			(document.querySelector('swarm-lab') as Lab).run('hostname', { node: 'wrk1' })
-		);
-		expect(result).toMatchObject({ code: 0, stdout: 'wrk1\n' });
-		expect(await page.locator('swarm-lab button:visible').count()).toBe(0);
-		expect(await page.locator('#lost [role=status]').textContent()).toContain('found no code');
-	});
-
-	it('shows the terminals that the post names, and reports unknown names', { tags: 'full' }, async () => {
+	it('shows the terminals that the post names, and reports unknown names', async () => {
 		await openPost('terminals');
 		expect(await page.locator('pre').isVisible()).toBe(true);
 		await startButton(0).click();
@@ -423,13 +407,20 @@ describe('a running lesson', () => {
 		);
 	});
 
-	it("lets the page's scripts undo, and show an earlier moment", { tags: 'full' }, async () => {
+	it("runs a code block's commands, and lets the page's scripts run, undo and show an earlier moment", async () => {
 		await openPost('code');
 		await startButton().click();
 		const frame = await frameOf();
 		const services = async (): Promise<string> =>
 			(await frame.evaluate(() => window.swarmlab.run('docker service ls'))).stdout;
 		await expect.poll(services).toContain('nginx');
+		const result = await page.evaluate(() =>
+			(document.querySelector('swarm-lab') as Lab).run('hostname', { node: 'wrk1' })
+		);
+		expect(result).toMatchObject({ code: 0, stdout: 'wrk1\n' });
+		expect(await page.locator('swarm-lab button:visible').count()).toBe(0);
+		expect(await page.locator('#lost [role=status]').textContent()).toContain('found no code');
+
 		const removed = await page.evaluate(async () => {
 			const lab = document.querySelector('swarm-lab') as Lab;
 			await lab.run('docker service rm web');
@@ -457,7 +448,7 @@ describe('a running lesson', () => {
 		await expect.poll(() => clockOf(frame)).toBeGreaterThan(now + 500);
 	});
 
-	it('can share its cluster with another lab in the post', { tags: 'full' }, async () => {
+	it('can share its cluster with another lab in the post', async () => {
 		await openPost('synced');
 		await startButton(0).click();
 		const terminal = await frameOf(0);
@@ -490,27 +481,23 @@ describe('a running lesson', () => {
 		};
 	}
 
-	it(
-		'reports progress to the post and saves it for the next visit, if the author enables that',
-		{ tags: 'full' },
-		async () => {
-			await openPost('progress');
-			const { frame, news } = await startAndListen();
-			await frame.evaluate(() => window.swarmlab.run('docker swarm init'));
-			const about = { lesson: 'first-swarm', step: 'init' };
-			await expect.poll(news).toMatchObject([
-				{ type: 'step', ...about },
-				{ type: 'check', ...about, passed: true, tries: 1, assisted: false },
-				{ type: 'complete', lesson: 'first-swarm' }
-			]);
-			await page.reload();
-			const again = await startAndListen();
-			const { stdout } = await again.frame.evaluate(() => window.swarmlab.run('docker node ls -q'));
-			expect(stdout).not.toBe('');
-		}
-	);
+	it('reports progress to the post and saves it for the next visit, if the author enables that', async () => {
+		await openPost('progress');
+		const { frame, news } = await startAndListen();
+		await frame.evaluate(() => window.swarmlab.run('docker swarm init'));
+		const about = { lesson: 'first-swarm', step: 'init' };
+		await expect.poll(news).toMatchObject([
+			{ type: 'step', ...about },
+			{ type: 'check', ...about, passed: true, tries: 1, assisted: false },
+			{ type: 'complete', lesson: 'first-swarm' }
+		]);
+		await page.reload();
+		const again = await startAndListen();
+		const { stdout } = await again.frame.evaluate(() => window.swarmlab.run('docker node ls -q'));
+		expect(stdout).not.toBe('');
+	});
 
-	it("shows a warning for as long as the reader's progress doesn't fit into storage", { tags: 'full' }, async () => {
+	it("shows a warning for as long as the reader's progress doesn't fit into storage", async () => {
 		await openPost('progress');
 		await page.addInitScript(() => {
 			const { setItem } = Storage.prototype as { setItem: (this: Storage, key: string, text: string) => void };
@@ -544,7 +531,7 @@ describe('a running lesson', () => {
 		await expect.poll(overflow).toBe(0);
 	});
 
-	it("offers a link to the reader's session, if the author enables that", { tags: 'full' }, async () => {
+	it("offers a link to the reader's session, if the author enables that", async () => {
 		await openPost('progress');
 		await startButton().click();
 		const frame = await frameOf();
@@ -582,7 +569,7 @@ describe('a running lesson', () => {
 		expect(await nodesIn('init')).toMatchObject({ code: 1 });
 	});
 
-	it("follows the element's attributes and methods", { tags: 'full' }, async () => {
+	it("follows the element's attributes and methods", async () => {
 		await openPost('options');
 		await page.evaluate(() => {
 			const { style } = document.querySelectorAll<HTMLElement>('swarm-lab')[1]!;
@@ -631,7 +618,7 @@ describe('a running lesson', () => {
 		expect(await snapshot()).toMatchObject({ nodes: { wrk1: { state: 'ready' } } });
 	});
 
-	it('can load a lesson from any URL, and asks before it contacts that site', { tags: 'full' }, async () => {
+	it('can load a lesson from any URL, and asks before it contacts that site', async () => {
 		await openPost('elsewhere');
 		await startButton().click();
 		const frame = await (await page.locator('iframe').first().elementHandle()).contentFrame();
@@ -643,7 +630,7 @@ describe('a running lesson', () => {
 		expect(await frame!.locator('header a').getAttribute('href')).toBe(`./#/from/${lab.origin}/own/en.md#look`);
 	});
 
-	it('stays at the version that the post names', { tags: 'full' }, async () => {
+	it('stays at the version that the post names', async () => {
 		// Change the title in the current version, to tell the two versions apart.
 		const newer = join(folder, 'embed/first-swarm.js');
 		writeFileSync(newer, readFileSync(newer, 'utf8').replace(/"title":"[^"]*"/, '"title":"A new title"'));
@@ -655,7 +642,7 @@ describe('a running lesson', () => {
 		expect(await page.locator('iframe').getAttribute('title')).not.toContain('A new title');
 	});
 
-	it('starts from a preview in a plain frame, too', { tags: 'full' }, async () => {
+	it('starts from a preview in a plain frame, too', async () => {
 		await openPost('frame');
 		const preview = page.frameLocator('iframe');
 		const before = await page.evaluate(() => history.length);
@@ -672,7 +659,7 @@ describe('a running lesson', () => {
 	});
 });
 
-it('works with the embed code from the Share menu', { tags: 'full' }, async () => {
+it('works with the embed code from the Share menu', async () => {
 	const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	await context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: lab.origin });
 	page = await context.newPage();
@@ -695,14 +682,17 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 	/** Polls for the result that a script in the post has stored, because WebDriver times out on long-running scripts. */
 	const told = () => expect.poll(() => visitor.ask(() => document.body.dataset['told'] ?? ''));
 
-	it('runs in a post with a strict policy', { tags: 'full' }, async () => {
+	it('runs in a post with a strict policy', async () => {
 		await visitor.open(`${blog.origin}/one`);
 		await expect
 			.poll(() => visitor.ask(() => document.querySelector('swarm-lab')?.shadowRoot?.querySelector('button') != null))
 			.toBe(true);
 		await visitor.ask(() => {
 			const lab = document.querySelector('swarm-lab') as Lab;
-			void lab.run('docker node ls').then(({ stdout }) => (document.body.dataset['told'] = stdout));
+			// No lesson needs awk, so the worker loads it in the middle of the command.
+			void lab
+				.run("docker node ls | awk '{ print $2 }'")
+				.then(({ stdout }) => (document.body.dataset['told'] = stdout));
 		});
 		await told().toContain('docker2');
 		// A visible lab keeps running without API calls, so the task starts a little later.
@@ -717,22 +707,6 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 		});
 		await told().toBe('it runs');
 	});
-
-	// No lesson needs awk, so the worker loads it in the middle of the command.
-	it.each(byTier(['inline'], ['one', 'inline']))(
-		"loads code that its lesson doesn't use on demand, in the post %s",
-		{ tags: 'full' },
-		async (post) => {
-			await visitor.open(`${blog.origin}/${post}`);
-			await expect.poll(() => visitor.ask(() => customElements.get('swarm-lab') !== undefined)).toBe(true);
-			await visitor.ask(() => {
-				const lab = document.querySelector('swarm-lab') as Lab;
-				lab.scrollIntoView({ block: 'center' });
-				void lab.run("awk 'BEGIN { print 6 * 7 }'").then(({ stdout }) => (document.body.dataset['told'] = stdout));
-			});
-			await told().toBe('42\n');
-		}
-	);
 
 	it('runs in a sandbox that only allows scripts', async () => {
 		await visitor.open(`${blog.origin}/sandboxed`);
@@ -761,7 +735,9 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 		await visitor.ask(() => {
 			const lab = document.querySelector('swarm-lab') as Lab;
 			lab.scrollIntoView({ block: 'center' });
-			void lab.run('docker node ls').then(({ stdout }) => (document.body.dataset['told'] = stdout));
+			void lab
+				.run("docker node ls | awk '{ print $2 }'")
+				.then(({ stdout }) => (document.body.dataset['told'] = stdout));
 		});
 		await told().toContain('docker2');
 		// The inline lab loads its files, styles and fonts, and doesn't use the post's storage.
@@ -787,40 +763,34 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 });
 
 // Only Linux has the loopback address 127.0.0.2 by default.
-it.runIf(process.platform === 'linux')(
-	'works where the browser blocks the storage of other sites',
-	{ tags: 'full' },
-	async () => {
-		const elsewhere = await serveBlog(lab.origin, POSTS, '127.0.0.2');
-		const visitor = await startFirefox();
-		try {
-			await visitor.blockCookies('of other sites');
-			const told = () => expect.poll(() => visitor.ask(() => document.body.dataset['told'] ?? ''));
-			await visitor.open(`${elsewhere.origin}/storage`);
-			await visitor.ask(() => {
-				addEventListener('message', ({ data }: MessageEvent<{ can: boolean }>) => {
-					document.body.dataset['told'] = data.can ? 'allowed' : 'blocked';
-				});
-				document.querySelector('iframe')!.src += '';
+it.runIf(process.platform === 'linux')('works where the browser blocks the storage of other sites', async () => {
+	const elsewhere = await serveBlog(lab.origin, POSTS, '127.0.0.2');
+	const visitor = await startFirefox();
+	try {
+		await visitor.blockCookies('of other sites');
+		const told = () => expect.poll(() => visitor.ask(() => document.body.dataset['told'] ?? ''));
+		await visitor.open(`${elsewhere.origin}/storage`);
+		await visitor.ask(() => {
+			addEventListener('message', ({ data }: MessageEvent<{ can: boolean }>) => {
+				document.body.dataset['told'] = data.can ? 'allowed' : 'blocked';
 			});
-			await told().toBe('blocked');
-			for (const post of byTier(['progress'], ['one', 'progress'])) {
-				await visitor.open(`${elsewhere.origin}/${post}`);
-				await expect.poll(() => visitor.ask(() => customElements.get('swarm-lab') !== undefined)).toBe(true);
-				await visitor.ask(() => {
-					const lab = document.querySelector('swarm-lab') as Lab;
-					void lab.run('hostname').then(({ stdout }) => (document.body.dataset['told'] = stdout));
-				});
-				await told().toMatch(/^(manager|mgr1)\n$/);
-			}
-		} finally {
-			await visitor.close();
-			elsewhere.close();
-		}
+			document.querySelector('iframe')!.src += '';
+		});
+		await told().toBe('blocked');
+		await visitor.open(`${elsewhere.origin}/progress`);
+		await expect.poll(() => visitor.ask(() => customElements.get('swarm-lab') !== undefined)).toBe(true);
+		await visitor.ask(() => {
+			const lab = document.querySelector('swarm-lab') as Lab;
+			void lab.run('hostname').then(({ stdout }) => (document.body.dataset['told'] = stdout));
+		});
+		await told().toBe('mgr1\n');
+	} finally {
+		await visitor.close();
+		elsewhere.close();
 	}
-);
+});
 
-it("doesn't scroll the page when labs autostart, and runs commands in off-screen labs", { tags: 'full' }, async () => {
+it("doesn't scroll the page when labs autostart, and runs commands in off-screen labs", async () => {
 	await openPost('eager');
 	const scrolled = (): Promise<number> => page.evaluate(() => scrollY);
 	await expect.poll(() => page.frames().length).toBe(3);

@@ -6,7 +6,7 @@ import { byTier } from '../../support/tiers.ts';
 import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { collisions, textPositions } from '../blog/post-layout.ts';
 import { ALL_BROWSERS } from '../engines/browsers.ts';
-import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
+import { connectToChromium } from '../support/shared-browser.ts';
 import { axe, DIST, isComplaint } from '../support/site.ts';
 import { throttled } from '../support/waits.ts';
 
@@ -67,7 +67,7 @@ let complaints: string[];
 beforeAll(async () => {
 	lab = await serveLab(DIST);
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = throttled(await connectToChromium(LITTLE_MOTION));
+	browser = throttled(await connectToChromium('reduce'));
 });
 afterEach(async () => {
 	for (const context of browser.contexts()) await context.close();
@@ -263,7 +263,7 @@ it("runs a series' first page for a reader who arrives at the second", async () 
 	expect(await status(0)).toBe('Ran on alpha');
 });
 
-it("keeps the page's last block above the sheet, and offers earlier blocks only once", { tags: 'full' }, async () => {
+it("keeps the page's last block above the sheet, and offers earlier blocks only once", async () => {
 	await open('inline', 390);
 	await page.click('summary');
 	await page.evaluate(() => document.querySelectorAll('details ~ *').forEach((element) => element.remove()));
@@ -315,7 +315,7 @@ it("gives a block in a tab its button when the tab is chosen, and doesn't offer 
 	expect(await page.locator('swarm-lab-dock').count()).toBe(0);
 });
 
-it('goes on with one cluster across the pages of a series, tabs and reloads', { tags: 'full' }, async () => {
+it('goes on with one cluster across the pages of a series, tabs and reloads', async () => {
 	await open('two');
 	await button(0).click();
 	await page.getByRole('link', { name: 'Go to the first page' }).click();
@@ -440,7 +440,7 @@ for (const [name, start] of byTier([], ALL_BROWSERS.slice(1)))
 		}
 	});
 
-it("switches a machine off and on, and says what isn't simulated", { tags: 'full' }, async () => {
+it("switches a machine off and on, and says what isn't simulated", async () => {
 	await open('power');
 	for (const [i, expected] of ['Ran on worker1 and alpha', 'Ran on worker1 and alpha', 'Not simulated'].entries()) {
 		await button(i).click();

@@ -62,15 +62,11 @@ it('requests nothing else while the first command waits for its code', async () 
 	await page.locator(DIAGRAM).first().waitFor();
 });
 
-it.each(['sleep 1000', 'echo "unfinished'])(
-	'draws the diagram even if `%s` gets no answer',
-	{ tags: 'full' },
-	async (line) => {
-		const page = await blankPage();
-		await enterEarly(page, line);
-		await expect.poll(() => page.locator(DIAGRAM).count()).toBeGreaterThan(0);
-	}
-);
+it.each(['sleep 1000', 'echo "unfinished'])('draws the diagram even if `%s` gets no answer', async (line) => {
+	const page = await blankPage();
+	await enterEarly(page, line);
+	await expect.poll(() => page.locator(DIAGRAM).count()).toBeGreaterThan(0);
+});
 
 it('loads the diagram and the other commands even if nothing is typed, but leaves time for a first command', async () => {
 	const page = await blankPage();

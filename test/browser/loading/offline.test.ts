@@ -21,7 +21,6 @@ import { chooseLanguage, fromMenu } from '../support/workspace.ts';
 import { browsers } from '../engines/browsers.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
 import { writeSite } from '../../../src/site/write-site.ts';
-import { LITTLE_MOTION } from '../support/shared-browser.ts';
 import { shortenFileList } from '../support/short-file-list.ts';
 import { byTier } from '../../support/tiers.ts';
 
@@ -60,7 +59,7 @@ beforeEach(async () => {
 	context = await browser.newContext({
 		viewport: { width: 1440, height: 900 },
 		locale: 'en-US',
-		reducedMotion: LITTLE_MOTION
+		reducedMotion: 'reduce'
 	});
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	// Run idle callbacks immediately, because the page waits for one before caching each of its hundreds of files.
@@ -144,7 +143,7 @@ const isNext = (page: Page): Promise<boolean> =>
 const comeBack = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
-it("doesn't suggest a reload before the site is cached, unless the server is reachable", { tags: 'full' }, async () => {
+it("doesn't suggest a reload before the site is cached, unless the server is reachable", async () => {
 	await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
 	const page = await open('some/path/first-swarm.html');
 	disconnect();
@@ -156,7 +155,7 @@ it("doesn't suggest a reload before the site is cached, unless the server is rea
 	await expect.poll(() => page.locator(NOTE).textContent()).toContain(en.fileMissing.text);
 });
 
-it('completes an interrupted copy by itself, and takes back its warning', { tags: 'full' }, async () => {
+it('completes an interrupted copy by itself, and takes back its warning', async () => {
 	await context.route('**/files.json', (route) => route.abort());
 	const page = await open('some/path/');
 	await expect
@@ -167,7 +166,7 @@ it('completes an interrupted copy by itself, and takes back its warning', { tags
 	await expect.poll(() => page.locator(NOTE).count()).toBe(0);
 });
 
-it("caches the reader's language first, and skips the previews", { tags: 'full' }, async () => {
+it("caches the reader's language first, skips the previews, and serves the next lesson's simulation", async () => {
 	publish('some/path', byTier(smallSite, DIST));
 	await context.addInitScript(() => localStorage.setItem('swarmlab.language', '"zh-CN"'));
 	const page = await open('some/path/first-swarm.html');
@@ -182,6 +181,14 @@ it("caches the reader's language first, and skips the previews", { tags: 'full' 
 	expect(english.filter((name) => !/[/-]en-/.test(name))).toEqual([`${address}some/path/files.json`]);
 	expect(english.length).toBeGreaterThan(byTier(LESSONS.length, 55));
 	expect(requested.filter((url) => url.includes('/embed/'))).toEqual([]);
+
+	const again: string[] = [];
+	server.on('request', ({ url = '' }) => url.includes('assets/sim-') && again.push(url));
+	await page.goto(`${address}some/path/deep-dive-managers.html`);
+	await enterTerminal(page, 'mgr1');
+	await typeLine(page, 'docker node ls');
+	await shows(page, 'mgr1', 'Leader');
+	expect(again).toEqual([]);
 });
 
 it('states the size of the copy to within a megabyte', () => {
@@ -192,7 +199,7 @@ it('states the size of the copy to within a megabyte', () => {
 		expect(Math.abs(Number(/(\d+) MB/.exec(copySize)![1]) - megabytes)).toBeLessThan(1);
 });
 
-it('asks before caching anything in data saver mode', { tags: 'full' }, async () => {
+it('asks before caching anything in data saver mode', async () => {
 	await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
 	const page = await open('some/path/');
 	await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.savingData);
@@ -207,18 +214,6 @@ it('asks before caching anything in data saver mode', { tags: 'full' }, async ()
 });
 
 describe('after one visit', () => {
-	it('another lesson loads the simulation from the cache', { tags: 'full' }, async () => {
-		const page = await open('some/path/first-swarm.html');
-		await expect.poll(() => stored(page)).toBe(1);
-		const again: string[] = [];
-		server.on('request', ({ url = '' }) => url.includes('assets/sim-') && again.push(url));
-		await page.goto(`${address}some/path/deep-dive-managers.html`);
-		await enterTerminal(page, 'mgr1');
-		await typeLine(page, 'docker node ls');
-		await shows(page, 'mgr1', 'Leader');
-		expect(again).toEqual([]);
-	});
-
 	it('everything works offline, including pages that were never opened', async () => {
 		writeFileList(join(host, 'some/path'));
 		const page = await open('some/path/');
@@ -256,7 +251,7 @@ describe('after one visit', () => {
 		expect(requested.filter((url) => !url.startsWith(address) && !/^(data|blob):/.test(url))).toEqual([]);
 	});
 
-	it.each(browsers('Firefox'))('the site works offline in %s too', { tags: 'full' }, async (_, start) => {
+	it.each(browsers('Firefox'))('the site works offline in %s too', async (_, start) => {
 		const visitor = await start();
 		try {
 			await visitor.open(`${address}some/path/#/lesson/pi-swarm-mode/version`);
@@ -273,7 +268,7 @@ describe('after one visit', () => {
 		}
 	});
 
-	it('the page still works if storage is full', { tags: 'full' }, async () => {
+	it('the page still works if storage is full', async () => {
 		await context.addInitScript(() => {
 			Cache.prototype.put = () => Promise.reject(new DOMException('no room', 'QuotaExceededError'));
 		});
@@ -321,7 +316,7 @@ describe('an update', () => {
 		expect(await page.evaluate(() => location.hash)).toBe('#/lesson/pi-swarm-mode/version');
 	});
 
-	it("is ignored if it's broken, and the next update still installs", { tags: 'full' }, async () => {
+	it("is ignored if it's broken, and the next update still installs", async () => {
 		const page = await open('some/path/');
 		await expect.poll(() => stored(page)).toBe(1);
 		const folder = join(host, 'some/path');
@@ -345,34 +340,30 @@ describe('an update', () => {
 		expect(await isNext(next)).toBe(true);
 	});
 
-	it(
-		'that removes the site clears its cache, but not those of other sites on the same host',
-		{ tags: 'full' },
-		async () => {
-			publish('other');
-			const other = await open('other/');
-			await expect.poll(() => stored(other)).toBe(1);
-			const page = await open('some/path/');
-			await expect.poll(() => stored(page)).toBe(1);
-			await page.close();
-			rmSync(join(host, 'some/path'), { recursive: true });
-			mkdirSync(join(host, 'some/path'));
-			writeFileSync(join(host, 'some/path/index.html'), '<h1>Another site</h1>');
-			const gone = await context.newPage();
-			await gone.goto(`${address}some/path/`);
-			expect(await gone.locator('h1').textContent()).toBe('Another site');
-			await expect.poll(() => stored(gone)).toBe(0);
-			expect(await stored(other)).toBe(1);
-			expect(existsSync(join(host, 'other/files.json'))).toBe(true);
-			disconnect();
-			await other.reload();
-			await waitForPage(other);
-			await connect();
-		}
-	);
+	it('that removes the site clears its cache, but not those of other sites on the same host', async () => {
+		publish('other');
+		const other = await open('other/');
+		await expect.poll(() => stored(other)).toBe(1);
+		const page = await open('some/path/');
+		await expect.poll(() => stored(page)).toBe(1);
+		await page.close();
+		rmSync(join(host, 'some/path'), { recursive: true });
+		mkdirSync(join(host, 'some/path'));
+		writeFileSync(join(host, 'some/path/index.html'), '<h1>Another site</h1>');
+		const gone = await context.newPage();
+		await gone.goto(`${address}some/path/`);
+		expect(await gone.locator('h1').textContent()).toBe('Another site');
+		await expect.poll(() => stored(gone)).toBe(0);
+		expect(await stored(other)).toBe(1);
+		expect(existsSync(join(host, 'other/files.json'))).toBe(true);
+		disconnect();
+		await other.reload();
+		await waitForPage(other);
+		await connect();
+	});
 });
 
-describe('a host that changes files', { tags: 'full' }, () => {
+describe('a host that changes files', () => {
 	/** Imitates Cloudflare, which injects a different script into each response and recompresses images. */
 	const withAdditions = (path: string, content: Buffer): string | Buffer | undefined => {
 		if (path.endsWith('.png')) return content.subarray(0, -1);

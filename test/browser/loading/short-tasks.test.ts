@@ -1,6 +1,8 @@
 // Checks the techniques that keep main-thread tasks short and startup fast. `npm run bench` measures the actual times.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { startSandbox, useSite } from '../support/site.ts';
+import { DIST, startSandbox, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from '../support/waits.ts';
 import { chooseDiagram } from '../support/workspace.ts';
 
@@ -15,48 +17,44 @@ interface Reads {
 it.each([
 	['deep-dive-updates', ['raft', 'ingress', 'messages', 'replicas']],
 	['classic-swarm', ['schedule', 'discovery', 'classic']]
-] as const)(
-	'the diagrams of %s are only measured when the browser has laid them out',
-	{ tags: 'full' },
-	async (lesson, names) => {
-		const page = await site.open(`#/lesson/${lesson}`);
-		await page.addInitScript(() => {
-			const counts: Reads = { laidOut: 0, forced: [] };
-			let isLaidOut = false;
-			window.ResizeObserver = class extends ResizeObserver {
-				constructor(tell: ResizeObserverCallback) {
-					super((...told) => {
-						isLaidOut = true;
-						tell(...told);
-						isLaidOut = false;
-					});
+] as const)('the diagrams of %s are only measured when the browser has laid them out', async (lesson, names) => {
+	const page = await site.open(`#/lesson/${lesson}`);
+	await page.addInitScript(() => {
+		const counts: Reads = { laidOut: 0, forced: [] };
+		let isLaidOut = false;
+		window.ResizeObserver = class extends ResizeObserver {
+			constructor(tell: ResizeObserverCallback) {
+				super((...told) => {
+					isLaidOut = true;
+					tell(...told);
+					isLaidOut = false;
+				});
+			}
+		};
+		const width = Object.getOwnPropertyDescriptor(Element.prototype, 'clientWidth')!;
+		Object.defineProperty(Element.prototype, 'clientWidth', {
+			get(this: Element): unknown {
+				if (this.matches('.focus *')) {
+					if (isLaidOut) counts.laidOut++;
+					else counts.forced.push(this.className);
 				}
-			};
-			const width = Object.getOwnPropertyDescriptor(Element.prototype, 'clientWidth')!;
-			Object.defineProperty(Element.prototype, 'clientWidth', {
-				get(this: Element): unknown {
-					if (this.matches('.focus *')) {
-						if (isLaidOut) counts.laidOut++;
-						else counts.forced.push(this.className);
-					}
-					return width.get!.call(this);
-				}
-			});
-			Object.assign(window, { counts });
+				return width.get!.call(this);
+			}
 		});
-		await page.reload();
-		await waitForPage(page);
-		await page.evaluate(() => window.swarmlab.goto(4));
-		for (const name of names) {
-			await chooseDiagram(page, name);
-			await page.waitForSelector('.focus > *');
-			await waitForAnimations(page);
-		}
-		const { laidOut, forced } = await page.evaluate(() => Reflect.get(window, 'counts') as Reads);
-		expect(forced).toEqual([]);
-		expect(laidOut).toBeGreaterThan(1);
+		Object.assign(window, { counts });
+	});
+	await page.reload();
+	await waitForPage(page);
+	await page.evaluate(() => window.swarmlab.goto(4));
+	for (const name of names) {
+		await chooseDiagram(page, name);
+		await page.waitForSelector('.focus > *');
+		await waitForAnimations(page);
 	}
-);
+	const { laidOut, forced } = await page.evaluate(() => Reflect.get(window, 'counts') as Reads);
+	expect(forced).toEqual([]);
+	expect(laidOut).toBeGreaterThan(1);
+});
 
 it("the sandbox's files are requested before the page's script has arrived", async () => {
 	const page = await site.browser.newPage({ locale: 'en-US', reducedMotion: 'no-preference' });
@@ -75,7 +73,7 @@ it("the sandbox's files are requested before the page's script has arrived", asy
 	expect(requested(), 'its script and its styles, once each').toHaveLength(2);
 });
 
-it("the sandbox's form loads three extra files, and then starts one worker", { tags: 'full' }, async () => {
+it("the sandbox's form only waits for the files that the page names, and then starts one worker", async () => {
 	const page = await site.browser.newPage({ locale: 'en-US', reducedMotion: 'no-preference' });
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	await page.addInitScript(() => {
@@ -89,14 +87,21 @@ it("the sandbox's form loads three extra files, and then starts one worker", { t
 		Object.assign(window, { hadForm });
 	});
 	const workers = (): Promise<boolean[]> => page.evaluate(() => Reflect.get(window, 'hadForm') as boolean[]);
-	await page.goto(`${site.origin}/#/sandbox`);
-	expect((await page.getAttribute('meta[name=sandbox-files]', 'content'))!.split(' ')).toHaveLength(3);
+	const html = readFileSync(join(DIST, 'index.html'), 'utf8');
+	const { promise: isShown, resolve: release } = Promise.withResolvers<void>();
+	await page.route(
+		({ pathname }) => /^\/assets\/.*\.(js|css)$/.test(pathname) && !html.includes(pathname.slice(1)),
+		(route) => isShown.then(() => route.continue())
+	);
+	await page.goto(`${site.origin}/#/sandbox`, { waitUntil: 'commit' });
+	await page.waitForSelector('.go .button');
+	release();
 	await expect.poll(workers).toEqual([true]);
 	await startSandbox(page, 3, 2);
 	expect(await workers()).toEqual([true]);
 });
 
-it('hundreds of tasks are rendered in batches, in the diagram and in its text version', { tags: 'full' }, async () => {
+it('hundreds of tasks are rendered in batches, in the diagram and in its text version', async () => {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 2);
 	await page.evaluate(() =>

@@ -46,7 +46,7 @@ it("reloads if a file is missing, and shows an error if it's still missing", asy
 	expect(await page.locator('#start-problem').count()).toBe(0);
 });
 
-it('starts if a missing file loads on the second try', { tags: 'full' }, async () => {
+it('starts if a missing file loads on the second try', async () => {
 	const page = await blankPage();
 	await page.route('**/assets/index-*.js', (route) => route.fulfill({ status: 404 }), { times: 1 });
 	await page.goto(`${site.origin}/${LESSON}`);
@@ -104,7 +104,7 @@ it('reports a stalled stylesheet, although that blocks rendering, and uses it wh
 	expect(await page.evaluate(() => getComputedStyle(document.body).fontFamily)).toContain('system-ui');
 });
 
-it('says that a lesson cannot be loaded, and loads it the next time', { tags: 'full' }, async () => {
+it('says that a lesson cannot be loaded, and loads it the next time', async () => {
 	const page = await site.open(LESSON);
 	await page.route('**/lessons/*/en-*.json', (route) => route.abort());
 	await page.evaluate(() => void (location.hash = '#/lesson/deep-dive-scale'));
@@ -136,7 +136,7 @@ it('continues without the diagrams if they fail to load, and says so', async () 
 	expect(await page.locator('#start-problem').count()).toBe(0);
 });
 
-it('lets you leave a lesson while the next step and a hint are still loading', { tags: 'full' }, async () => {
+it('lets you leave a lesson while the next step and a hint are still loading', async () => {
 	const page = await blankPage();
 	page.on('pageerror', (error) => site.complaints.push(String(error)));
 	const { promise: released, resolve: release } = Promise.withResolvers<void>();

@@ -1,5 +1,4 @@
 // Tests the two lessons in which learners undo an action and compare the outcome with an alternative.
-// @module-tag full
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { branches } from '../../../src/languages/en/branches.ts';

@@ -62,7 +62,7 @@ describe("the worker's lazy modules", () => {
 		expect(requestedFiles()).toEqual([...new Set(requestedFiles())]);
 	});
 
-	it('are requested again after a brief network failure', { tags: 'full' }, async () => {
+	it('are requested again after a brief network failure', async () => {
 		let refused = 0;
 		const page = await openSandbox((route) => (refused++, route.abort()), 1);
 		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
@@ -71,27 +71,23 @@ describe("the worker's lazy modules", () => {
 		site.complaints = site.complaints.filter((complaint) => !complaint.includes('ERR_FAILED'));
 	});
 
-	it(
-		"stop the simulation if one can't be loaded, and let the learner continue once it can",
-		{ tags: 'full' },
-		async () => {
-			const page = await openSandbox((route) => route.abort());
-			await type(page, "echo 20 | awk '{ print $1 * 21 }'");
-			await page.getByText(en.fileMissing.text).waitFor();
-			await chooseLanguage(page, 'zh-CN');
-			await page.getByText(zhCN.fileMissing.text).waitFor();
-			await chooseLanguage(page, 'en');
-			const download = page.waitForEvent('download');
-			await page.getByRole('alert').getByRole('button', { name: en.stopped.save }).click();
-			expect(await textOf(await download)).toContain('awk');
-			await page.context().unroute(PROGRAMS);
-			await page.getByRole('button', { name: en.stopped.replay }).click();
-			await shows(page, 'mgr1', '420');
-			await page.evaluate(() => window.swarmlab.hash());
-			await page.evaluate(() => window.swarmlab.play());
-			await type(page, "echo 30 | awk '{ print $1 * 21 }'");
-			await shows(page, 'mgr1', '630');
-			site.complaints = site.complaints.filter((complaint) => !complaint.includes('ERR_FAILED'));
-		}
-	);
+	it("stop the simulation if one can't be loaded, and let the learner continue once it can", async () => {
+		const page = await openSandbox((route) => route.abort());
+		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
+		await page.getByText(en.fileMissing.text).waitFor();
+		await chooseLanguage(page, 'zh-CN');
+		await page.getByText(zhCN.fileMissing.text).waitFor();
+		await chooseLanguage(page, 'en');
+		const download = page.waitForEvent('download');
+		await page.getByRole('alert').getByRole('button', { name: en.stopped.save }).click();
+		expect(await textOf(await download)).toContain('awk');
+		await page.context().unroute(PROGRAMS);
+		await page.getByRole('button', { name: en.stopped.replay }).click();
+		await shows(page, 'mgr1', '420');
+		await page.evaluate(() => window.swarmlab.hash());
+		await page.evaluate(() => window.swarmlab.play());
+		await type(page, "echo 30 | awk '{ print $1 * 21 }'");
+		await shows(page, 'mgr1', '630');
+		site.complaints = site.complaints.filter((complaint) => !complaint.includes('ERR_FAILED'));
+	});
 });

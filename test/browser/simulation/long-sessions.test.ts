@@ -56,7 +56,7 @@ it('shows the saved work during the replay, and loses no keystroke, even across 
 	expect((await page.evaluate(() => window.swarmlab.run('cat typed'))).stdout).toBe(`${typed}\n`);
 });
 
-it("keeps a phone's command until the cluster has caught up", { tags: 'full' }, async () => {
+it("keeps a phone's command until the cluster has caught up", async () => {
 	const page = await site.open('#/sandbox', PHONE);
 	await page.getByRole('button', { name: /^Start/ }).click();
 	const input = page.locator('#terminal .line textarea');
@@ -71,46 +71,42 @@ it("keeps a phone's command until the cluster has caught up", { tags: 'full' }, 
 	await shows(page, 'mgr1', 'after-0');
 });
 
-it(
-	'suspends in a hidden or idle tab, and resumes on a pointer move, a key or an API call',
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open(LESSON);
-		await page.clock.install();
-		await page.addInitScript(() => {
-			// Read the status from the worker's messages, because calling `window.swarmlab` would wake the idle simulation.
-			window.MessageChannel = class extends MessageChannel {
-				constructor() {
-					super();
-					this.port1.addEventListener('message', ({ data }: MessageEvent<{ status?: { resting?: true } } | null>) => {
-						if (data?.status) document.body.dataset['resting'] = String(data.status.resting ?? false);
-					});
-				}
-			};
+it('suspends in a hidden or idle tab, and resumes on a pointer move, a key or an API call', async () => {
+	const page = await site.open(LESSON);
+	await page.clock.install();
+	await page.addInitScript(() => {
+		// Read the status from the worker's messages, because calling `window.swarmlab` would wake the idle simulation.
+		window.MessageChannel = class extends MessageChannel {
+			constructor() {
+				super();
+				this.port1.addEventListener('message', ({ data }: MessageEvent<{ status?: { resting?: true } } | null>) => {
+					if (data?.status) document.body.dataset['resting'] = String(data.status.resting ?? false);
+				});
+			}
+		};
+	});
+	await page.reload();
+	await waitForPage(page);
+	const becomes = (isResting: boolean): Promise<void> => page.locator(`[data-resting=${isResting}]`).waitFor();
+	const hide = (): Promise<void> =>
+		page.evaluate(() => {
+			Object.defineProperty(document, 'hidden', { value: true });
+			document.dispatchEvent(new Event('visibilitychange'));
 		});
-		await page.reload();
-		await waitForPage(page);
-		const becomes = (isResting: boolean): Promise<void> => page.locator(`[data-resting=${isResting}]`).waitFor();
-		const hide = (): Promise<void> =>
-			page.evaluate(() => {
-				Object.defineProperty(document, 'hidden', { value: true });
-				document.dispatchEvent(new Event('visibilitychange'));
-			});
-		const cases: [minutes: number, wake: () => Promise<unknown>][] = [
-			[10, () => page.mouse.move(300, 300)],
-			[10, () => page.keyboard.press('Shift').then(hide)],
-			[2, () => page.evaluate(() => window.swarmlab.run('docker version'))]
-		];
-		const changes = await trackWorkerCalls(page, 'setAttended');
-		for (const [minutes, wake] of cases) {
-			const before = await changes.count();
-			await page.clock.fastForward((minutes - 1) * 60_000);
-			expect(await changes.count()).toBe(before);
-			await becomes(false);
-			await page.clock.fastForward(60_000);
-			await becomes(true);
-			await wake();
-			await becomes(false);
-		}
+	const cases: [minutes: number, wake: () => Promise<unknown>][] = [
+		[10, () => page.mouse.move(300, 300)],
+		[10, () => page.keyboard.press('Shift').then(hide)],
+		[2, () => page.evaluate(() => window.swarmlab.run('docker version'))]
+	];
+	const changes = await trackWorkerCalls(page, 'setAttended');
+	for (const [minutes, wake] of cases) {
+		const before = await changes.count();
+		await page.clock.fastForward((minutes - 1) * 60_000);
+		expect(await changes.count()).toBe(before);
+		await becomes(false);
+		await page.clock.fastForward(60_000);
+		await becomes(true);
+		await wake();
+		await becomes(false);
 	}
-);
+});

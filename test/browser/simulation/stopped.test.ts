@@ -109,7 +109,7 @@ const recordingWith = (bug: string): Recording => ({
 	end: 5000
 });
 
-it('finds the input at which a link hangs', { tags: 'full' }, async () => {
+it('finds the input at which a link hangs', async () => {
 	const data = packSession({ recording: recordingWith(BUGS.hangs), hash: '', note: '', terminals: ['mgr1'] }, false);
 	const page = await open(`#/session/${await writeLink(data)}`);
 	await waitForRisk(page, 2);
@@ -119,7 +119,7 @@ it('finds the input at which a link hangs', { tags: 'full' }, async () => {
 	expect(await saved(page, await openMenu(page))).toContain('echo later');
 });
 
-it('finds the input at which the worker of a recording crashes', { tags: 'full' }, async () => {
+it('finds the input at which the worker of a recording crashes', async () => {
 	const page = await site.open('#/sandbox');
 	const buffer = Buffer.from(JSON.stringify(recordingWith(BUGS.dies)));
 	await page

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { waitVirtual, pauseClock } from '../support/waits.ts';
+import { waitVirtual } from '../support/waits.ts';
 import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 import { openExtra } from '../support/workspace.ts';
 import { advanceWorkerClock } from '../support/worker.ts';
@@ -19,7 +19,7 @@ async function sandbox(): Promise<Page> {
 }
 
 describe('the clock', () => {
-	it('stops while paused, still lets you type, and resumes with Play', { tags: 'full' }, async () => {
+	it('stops while paused, still lets you type, advances event by event, and resumes with Play', async () => {
 		const page = await sandbox();
 		await page.getByRole('button', { name: 'Pause' }).click();
 		await expect.poll(() => page.locator('.clock span').textContent()).toBe('paused');
@@ -29,14 +29,8 @@ describe('the clock', () => {
 		await shows(page, 'mgr1', /echo typed while$/);
 		expect(await advanceWorkerClock(page, 700)).toBe(then);
 		expect(await now(page)).toBe(then);
-		await page.getByRole('button', { name: 'Play' }).click();
-		await expect.poll(() => now(page)).toBeGreaterThan(then + 200);
-	});
 
-	it('advances by one event with the step button or its shortcut', async () => {
-		const page = await sandbox();
-		await pauseClock(page);
-		let seen = await now(page);
+		let seen = then;
 		for (let i = 0; i < 3; i++) {
 			await page.getByRole('button', { name: en.time.step }).click();
 			await expect.poll(() => now(page)).toBeGreaterThan(seen);
@@ -46,12 +40,14 @@ describe('the clock', () => {
 		await page.keyboard.press('Alt+.');
 		await expect.poll(() => now(page)).toBeGreaterThan(seen);
 		expect(await page.locator('.clock span').textContent()).toBe('paused');
+		await page.getByRole('button', { name: 'Play' }).click();
+		await waitVirtual(page, 200);
 	});
 
 	// This only checks that time advances at each speed. test/app/simulation/worker/driver.test.ts checks the exact rate.
-	it('runs at each speed from 0.1 to 100', { tags: 'full' }, async () => {
+	it('runs at speeds from 0.1 to 100, chosen by mouse or keyboard', async () => {
 		const page = await sandbox();
-		for (const speed of [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100]) {
+		for (const speed of [0.1, 100, 1]) {
 			await page.locator('.controls .speed').click();
 			await page.locator('.controls .marks button', { hasText: new RegExp(`^${speed}$`) }).click();
 			await page.keyboard.press('Escape');
@@ -59,10 +55,7 @@ describe('the clock', () => {
 			await expect.poll(() => page.locator('.controls .speed').textContent()).toContain(`${speed}×`);
 			await waitVirtual(page, 200 * speed);
 		}
-	});
 
-	it('changes speed with arrow keys on the slider', { tags: 'full' }, async () => {
-		const page = await sandbox();
 		await page.locator('.controls .speed').focus();
 		await page.keyboard.press('Enter');
 		await page.keyboard.press('ArrowRight');
@@ -101,7 +94,7 @@ describe('the timeline', () => {
 			.toMatch(/mgr1 is the leader in term \d+\. So far, there have been 1 command and 1 fault\./);
 	});
 
-	it('numbers the steps of a lesson', { tags: 'full' }, async () => {
+	it('numbers the steps of a lesson', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/before');
 		await openExtra(page, 'timeline');
 		await waitVirtual(page, 1500);

@@ -1,7 +1,6 @@
 import { chromium } from 'playwright';
 import type { TestProject } from 'vitest/node';
 import { CHROMIUM_FLAGS, withFirstBrowser } from '../../support/install/browser.ts';
-import { byTier } from '../../support/tiers.ts';
 
 declare module 'vitest' {
 	interface ProvidedContext {
@@ -18,7 +17,7 @@ const FEWER_PROCESSES = '--in-process-gpu';
 
 /** Flags that keep Chromium from emulating a GPU in software. */
 const NO_GPU = ['--disable-gpu', '--disable-software-rasterizer'];
-export const TEST_FLAGS = [...CHROMIUM_FLAGS, ...NO_GPU, ...byTier([OPTIMIZE_LATER, FEWER_PROCESSES], [])];
+export const TEST_FLAGS = [...CHROMIUM_FLAGS, ...NO_GPU, OPTIMIZE_LATER, FEWER_PROCESSES];
 
 /** Starts one browser for the whole run. Each test file connects to it and opens its own pages. */
 export async function setup(project: TestProject): Promise<() => Promise<void>> {

@@ -2,17 +2,13 @@ import { chromium, type Browser } from 'playwright';
 import { inject } from 'vitest';
 // Declares the type of `inject('chromium')`.
 import type {} from './chromium.ts';
-import { byTier, IS_FULL } from '../../support/tiers.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
 export type Motion = 'reduce' | 'no-preference';
 
-/** Turns animations off to save time, except in a full run. Use it in tests that don't check animations. */
-export const LITTLE_MOTION = byTier<Motion>('reduce', 'no-preference');
-
 /**
  * Connects to the Chromium that all test files share. Every context, including those from `newPage`, gets our default timeout.
- * Caching the site for offline use is slow, so service workers need a full run or `serviceWorkers: 'allow'`.
+ * Caching the site for offline use is slow, so service workers need `serviceWorkers: 'allow'`.
  */
 export async function connectToChromium(reducedMotion: Motion = 'no-preference'): Promise<Browser> {
 	const browser = await chromium.connect(inject('chromium'));
@@ -21,7 +17,7 @@ export async function connectToChromium(reducedMotion: Motion = 'no-preference')
 		const context = await newContext({ reducedMotion, ...options });
 		context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 		// Frames keep the service worker API, so that tests can check that an embedded lab doesn't use it.
-		if (!IS_FULL && options.serviceWorkers !== 'allow')
+		if (options.serviceWorkers !== 'allow')
 			await context.addInitScript(() => {
 				if (parent === window) Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');
 			});

@@ -7,8 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, type TestContext } from 'vitest
 import type {} from '../../../src/app/api/window-swarmlab.ts';
 import { serveStatic, type StaticSite } from '../../support/static-site.ts';
 import { waitForPanes, waitForPage, throttled, waitForAnimations } from './waits.ts';
-import { IS_FULL } from '../../support/tiers.ts';
-import { connectToChromium, LITTLE_MOTION, type Motion } from './shared-browser.ts';
+import { connectToChromium, type Motion } from './shared-browser.ts';
 
 /** The folder of the built site. Set $SWARMLAB_DIST to override it. */
 export const DIST = resolve(process.env['SWARMLAB_DIST'] ?? 'dist');
@@ -35,9 +34,9 @@ export class Site {
 
 	reducedMotion: Motion = 'no-preference';
 
-	/** Turns on reduced motion to save time, except in a full run. Use it unless the file tests animations. */
+	/** Turns on reduced motion to save time. Use it unless the file tests animations. */
 	withoutMotion(): this {
-		this.reducedMotion = LITTLE_MOTION;
+		this.reducedMotion = 'reduce';
 		return this;
 	}
 
@@ -190,8 +189,8 @@ export async function inTerminal(page: Page): Promise<void> {
  */
 export async function typeLine(page: Page, line: string): Promise<void> {
 	await inTerminal(page);
-	// Insert the whole line at once, except in a full run, because each key press is a round trip to the browser.
-	await (IS_FULL ? page.keyboard.type(line) : page.keyboard.insertText(line));
+	// Insert the whole line at once, because each key press is a round trip to the browser.
+	await page.keyboard.insertText(line);
 	await page.waitForFunction(
 		(typed) => window.swarmlab.screen().replace(/\s/g, '').endsWith(typed),
 		line.replace(/\s/g, '')

@@ -57,7 +57,7 @@ it('drills an opened file, points to the line and the lesson, and plays a run', 
 	await page.locator('.cm-line', { hasText: 'mariadb:11' }).waitFor();
 });
 
-it('applies and reverts tested patches, and keeps later edits', { tags: 'full' }, async () => {
+it('applies and reverts tested patches, and keeps later edits', async () => {
 	const page = await site.open('#/drill');
 	const service = (name: string, port: number): string =>
 		`  ${name}:\n    image: nginx:1.28-alpine\n    ports: ["${port}:80"]\n`;
@@ -91,25 +91,21 @@ it('applies and reverts tested patches, and keeps later edits', { tags: 'full' }
 	await expect.poll(() => edited(page)).toBe(`${text}    init: true`);
 });
 
-it(
-	'shows a warning once for all affected services, and names the hint that allows its patch',
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open('#/drill');
-		const text = 'services:\n  a: {image: example.com/a}\n  b: {image: example.com/b}\n';
-		await choose(page, t.open, { 'compose.yaml': text });
-		await expect.poll(() => edited(page)).toBe(text);
-		await page.getByRole('button', { name: t.run }).click();
-		await ended(page);
-		const stayed = page.locator('[data-kind=bad-release-stays]');
-		expect(await stayed.textContent()).toMatch(/Suggestion:.*rollback: true/s);
-		await stayed.getByText(t.sameWarning(['b'])).press('Enter');
-		await expect.poll(() => stayed.count()).toBe(2);
-		expect(await axe(page)).toEqual([]);
-	}
-);
+it('shows a warning once for all affected services, and names the hint that allows its patch', async () => {
+	const page = await site.open('#/drill');
+	const text = 'services:\n  a: {image: example.com/a}\n  b: {image: example.com/b}\n';
+	await choose(page, t.open, { 'compose.yaml': text });
+	await expect.poll(() => edited(page)).toBe(text);
+	await page.getByRole('button', { name: t.run }).click();
+	await ended(page);
+	const stayed = page.locator('[data-kind=bad-release-stays]');
+	expect(await stayed.textContent()).toMatch(/Suggestion:.*rollback: true/s);
+	await stayed.getByText(t.sameWarning(['b'])).press('Enter');
+	await expect.poll(() => stayed.count()).toBe(2);
+	expect(await axe(page)).toEqual([]);
+});
 
-it('asks which service each Dockerfile belongs to', { tags: 'full' }, async () => {
+it('asks which service each Dockerfile belongs to', async () => {
 	const page = await site.open('#/drill');
 	const text =
 		'services:\n  a: {image: example.com/a, build: ./a}\n  b: {image: example.com/b, build: b, deploy: {replicas: 0}}\n';
@@ -154,7 +150,7 @@ it('hides a password from .env, and replaces it when its run is shared, also aft
 	await replaces();
 });
 
-it('is found by the search, shows its progress, and can be stopped', { tags: 'full' }, async () => {
+it('is found by the search, shows its progress, and can be stopped', async () => {
 	const page = await site.open('#/sandbox');
 	await page.getByRole('link', { name: en.top.drill }).waitFor();
 	await page.getByRole('button', { name: en.search.title }).click();
@@ -185,7 +181,7 @@ it("fits a phone in Chinese, and treats the file's content as plain text", async
 	expect(await axe(page)).toEqual([]);
 });
 
-it("runs in a lesson's terminal, whose report patches the machine's file", { tags: 'full' }, async () => {
+it("runs in a lesson's terminal, whose report patches the machine's file", async () => {
 	const page = await site.open('#/lesson/ship-drill');
 	await prompted(page, 'mgr1');
 	await enterTerminal(page, 'mgr1');

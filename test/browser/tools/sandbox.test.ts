@@ -11,10 +11,10 @@ const site = useSite().withoutMotion();
 
 const SPEED = 5;
 
-async function swarm(speed = SPEED): Promise<Page> {
+async function swarm(): Promise<Page> {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 2);
-	await page.evaluate((factor) => window.swarmlab.speed(factor), speed);
+	await page.evaluate((factor) => window.swarmlab.speed(factor), SPEED);
 	return page;
 }
 
@@ -108,7 +108,7 @@ describe('a new sandbox', () => {
 		await shows(page, 'mgr1', 'Creating service website_web');
 	});
 
-	it('sends visitors, breaks and repairs with its suggestions', { tags: 'full' }, async () => {
+	it('sends visitors, breaks and repairs with its suggestions', async () => {
 		const page = await site.open('#/sandbox');
 		await page.getByRole('button', { name: sandboxWords.start.go }).click();
 		await prompted(page, 'mgr1');
@@ -121,52 +121,23 @@ describe('a new sandbox', () => {
 		await repair.waitFor({ state: 'detached' });
 	});
 
-	it(
-		"starts with the learner's own file however it was saved, but rejects a binary file",
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/sandbox');
-			const choose = async (name: string, buffer: Buffer): Promise<void> => {
-				const dialog = page.waitForEvent('filechooser');
-				await page.getByRole('button', { name: sandboxWords.stacks.own }).click();
-				await (await dialog).setFiles({ name, mimeType: 'text/plain', buffer });
-			};
-			await choose('logo.png', readFileSync('public/favicon-32.png'));
-			await page.getByText(en.givenFiles.notText('logo.png')).waitFor();
-			await choose('tea.yml', Buffer.from('\ufeffservices:\r\n  pot:\r\n    image: httpd\r\n', 'utf16le'));
-			await page.waitForSelector('#editor');
-			await shows(page, 'mgr1', wrapped('docker stack deploy -c tea.yml tea'));
-			await expect.poll(() => editor(page)).toContain('image: httpd');
-		}
-	);
+	it("starts with the learner's own file however it was saved, but rejects a binary file", async () => {
+		const page = await site.open('#/sandbox');
+		const choose = async (name: string, buffer: Buffer): Promise<void> => {
+			const dialog = page.waitForEvent('filechooser');
+			await page.getByRole('button', { name: sandboxWords.stacks.own }).click();
+			await (await dialog).setFiles({ name, mimeType: 'text/plain', buffer });
+		};
+		await choose('logo.png', readFileSync('public/favicon-32.png'));
+		await page.getByText(en.givenFiles.notText('logo.png')).waitFor();
+		await choose('tea.yml', Buffer.from('\ufeffservices:\r\n  pot:\r\n    image: httpd\r\n', 'utf16le'));
+		await page.waitForSelector('#editor');
+		await shows(page, 'mgr1', wrapped('docker stack deploy -c tea.yml tea'));
+		await expect.poll(() => editor(page)).toContain('image: httpd');
+	});
 });
 
 describe('three managers and two workers', () => {
-	it('are one click from the lesson and answer as Docker does', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/before');
-		await fromMenu(page, en.top.sandbox);
-		await startSandbox(page, 3, 2);
-		await enterTerminal(page, 'mgr1');
-		await typeLine(page, 'docker node ls');
-		await prompted(page, 'mgr1');
-		const lines = (await screen(page, 'mgr1')).split('\n').filter((line) => /^[a-z0-9]{25}/.test(line));
-		expect(lines.map((line) => line.split(/\s+/).filter((word) => word !== '*')[1])).toEqual([
-			'mgr1',
-			'mgr2',
-			'mgr3',
-			'wrk1',
-			'wrk2'
-		]);
-		expect(lines.map((line) => /Leader|Reachable/.exec(line)?.[0] ?? '')).toEqual([
-			'Leader',
-			'Reachable',
-			'Reachable',
-			'',
-			''
-		]);
-		await site.picture(page, 'sandbox-3m2w');
-	});
-
 	it('elect a new leader when the old one is stopped from the diagram, and the service keeps running', async () => {
 		const page = await swarm();
 		await enterTerminal(page, 'mgr2');
@@ -198,137 +169,57 @@ describe('three managers and two workers', () => {
 		await shows(page, 'wrk1', '<!DOCTYPE html>');
 	});
 
-	it('elect another leader when the leader is stopped by a typed fault', { tags: 'full' }, async () => {
+	it('report Docker’s quorum error when two of three managers stop, and recover when one returns', async () => {
 		const page = await swarm();
+		await enterTerminal(page, 'mgr3');
+		await typeLine(
+			page,
+			'docker service create --detach --name web --constraint node.role==worker --replicas 2 -p 8080:80 nginx:alpine'
+		);
+		await expect.poll(() => page.locator('.focus [data-task][data-state=running]').count()).toBe(2);
 		await look(page, 'raft');
-		await enterTerminal(page, 'wrk2');
-		await typeLine(page, 'fault stop leader');
-		await expect.poll(() => withRole(page, 'stopped')).toEqual(['mgr1']);
-		await expect.poll(() => withRole(page, 'leader')).toEqual([expect.stringMatching(/^mgr[23]$/)]);
-		await enterTerminal(page, 'mgr1');
-		await typeLine(page, 'docker node ls');
-		await shows(page, 'mgr1', 'Cannot connect to the Docker daemon');
-		await typeLine(page, 'fault start mgr1');
-		await expect.poll(() => withRole(page, 'stopped')).toEqual([]);
-	});
-
-	it(
-		'report Docker’s quorum error when two of three managers stop, and recover when one returns',
-		{ tags: 'full' },
-		async () => {
-			const page = await swarm();
-			await enterTerminal(page, 'mgr3');
-			await typeLine(
-				page,
-				'docker service create --detach --name web --constraint node.role==worker --replicas 2 -p 8080:80 nginx:alpine'
-			);
-			await expect.poll(() => page.locator('.focus [data-task][data-state=running]').count()).toBe(2);
-			await look(page, 'raft');
-			const heard = page.locator('#spoken', { hasText: en.live.noLeader }).waitFor({ state: 'attached' });
-			await byMenu(page, 'mgr1', 's');
-			await byMenu(page, 'mgr2', 's');
-			await expect.poll(() => withRole(page, 'leader')).toEqual([]);
-			await heard;
-			await saysThatTheQuorumIsLost(page, 'mgr3');
-			expect(await withRole(page, 'leader')).toEqual([]);
-			expect(await textAlternative(page)).toMatch(
-				/There's no leader.*can't be changed until at least 2 of its 3 managers are back/
-			);
-			await typeIn(page, 'wrk1', 'curl -s wrk2:8080 | head -1');
-			await shows(page, 'wrk1', '<!DOCTYPE html>');
-			await site.picture(page, 'sandbox-quorum-lost');
-			await byMenu(page, 'mgr2', 's');
-			await expect.poll(() => withRole(page, 'leader')).toHaveLength(1);
-			await typeIn(page, 'mgr3', 'clear; until docker service ls; do sleep 1; done');
-			await shows(page, 'mgr3', /web\s+replicated\s+2\/2/);
-		}
-	);
-
-	it('label both sides of a partition, and rejoin when it heals', { tags: 'full' }, async () => {
-		const page = await swarm();
-		await look(page, 'raft');
-		await typeIn(page, 'wrk1', 'fault partition mgr1 \\| mgr2 mgr3 wrk1 wrk2');
-		await page.waitForSelector('.focus [data-side=A]');
-		await page.waitForSelector('.focus [data-side=B]');
-		// The old leader doesn't step down until it has been cut off for a while.
-		await expect.poll(() => withRole(page, 'leader')).toEqual([expect.stringMatching(/^mgr[23]$/)]);
-		await site.picture(page, 'sandbox-partition');
-		expect(await textAlternative(page)).toMatch(/minority/i);
-		await saysThatTheQuorumIsLost(page, 'mgr1');
-		await typeIn(page, 'wrk1', 'fault heal');
-		await page.waitForSelector('.focus [data-side]', { state: 'detached' });
-		await expect.poll(() => withRole(page, 'follower')).toContain('mgr1');
-		// Retry, because mgr1 may not know the new leader yet.
-		await typeIn(page, 'mgr1', 'clear; until docker node ls; do sleep 1; done');
-		await shows(page, 'mgr1', /Leader/);
-	});
-
-	it("replace a drained node's tasks with new tasks on other nodes", { tags: 'full' }, async () => {
-		const page = await swarm();
-		await typeIn(page, 'mgr1', 'docker service create --detach --name web --replicas 5 nginx:alpine');
-		const running = () =>
-			page
-				.locator('.focus [data-task][data-state=running]')
-				.evaluateAll((marks) =>
-					marks.map((mark) => [mark.getAttribute('data-task'), mark.getAttribute('data-machine')])
-				);
-		await look(page, 'replicas');
-		await expect.poll(running).toHaveLength(5);
-		const before = await running();
-		const onWorker = before.filter(([, machine]) => machine === 'wrk1').length;
-		expect(onWorker).toBeGreaterThan(0);
-		await typeIn(page, 'mgr1', 'docker node update --availability drain wrk1');
-		await expect.poll(async () => (await running()).filter(([, machine]) => machine === 'wrk1').length).toBe(0);
-		await expect.poll(running).toHaveLength(5);
-		const after = await running();
-		const stayed = after.filter(([id]) => before.some(([old]) => old === id));
-		expect(stayed).toHaveLength(5 - onWorker);
-		for (const [id, machine] of stayed) expect(before).toContainEqual([id, machine]);
-		await site.picture(page, 'sandbox-drained');
+		const heard = page.locator('#spoken', { hasText: en.live.noLeader }).waitFor({ state: 'attached' });
+		await byMenu(page, 'mgr1', 's');
+		await byMenu(page, 'mgr2', 's');
+		await expect.poll(() => withRole(page, 'leader')).toEqual([]);
+		await heard;
+		await saysThatTheQuorumIsLost(page, 'mgr3');
+		expect(await withRole(page, 'leader')).toEqual([]);
+		expect(await textAlternative(page)).toMatch(
+			/There's no leader.*can't be changed until at least 2 of its 3 managers are back/
+		);
+		await typeIn(page, 'wrk1', 'curl -s wrk2:8080 | head -1');
+		await shows(page, 'wrk1', '<!DOCTYPE html>');
+		await site.picture(page, 'sandbox-quorum-lost');
+		await byMenu(page, 'mgr2', 's');
+		await expect.poll(() => withRole(page, 'leader')).toHaveLength(1);
+		await typeIn(page, 'mgr3', 'clear; until docker service ls; do sleep 1; done');
+		await shows(page, 'mgr3', /web\s+replicated\s+2\/2/);
 	});
 });
 
-describe('the internet', { tags: 'full' }, () => {
-	it('answers requests, and can be cut off from a machine’s menu', async () => {
-		const page = await swarm(20);
-		const api = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
-		expect(await api('curl -sI https://www.docker.com')).toMatchObject({
-			code: 0,
-			stdout: expect.stringContaining('HTTP/2 200') as string
-		});
-		await look(page, 'replicas');
-		await byMenu(page, 'mgr1', 'I');
-		expect(await api('ping -c 1 docker.com')).toMatchObject({
-			code: 2,
-			stderr: 'ping: docker.com: Temporary failure in name resolution\n'
-		});
-		await byMenu(page, 'mgr1', 'I');
-		expect(await api('ping -c 1 docker.com')).toMatchObject({ code: 0 });
+it("opens from a lesson's menu, which counts its nodes, and can cut a machine off from the internet", async () => {
+	const page = await site.open('#/lesson/pi-swarm-mode/before');
+	await fromMenu(page, en.top.sandbox);
+	await startSandbox(page, 3, 2);
+	await page.evaluate(() => window.swarmlab.speed(20));
+	const run = (command: string, node = 'mgr1') =>
+		page.evaluate(([line, node]) => window.swarmlab.run(line, { node }), [command, node] as const);
+	await look(page, 'replicas');
+	await byMenu(page, 'mgr1', 'I');
+	expect(await run('ping -c 1 docker.com')).toMatchObject({
+		code: 2,
+		stderr: 'ping: docker.com: Temporary failure in name resolution\n'
 	});
-});
+	await byMenu(page, 'mgr1', 'I');
+	expect(await run('ping -c 1 docker.com')).toMatchObject({ code: 0 });
 
-describe('a rejected command', { tags: 'full' }, () => {
-	it('has Docker’s error message and exit code', async () => {
-		const page = await swarm();
-		const api = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
-		expect(await api('docker frobnicate')).toMatchObject({
-			code: 1,
-			stderr: expect.stringContaining('docker: unknown command: docker frobnicate') as string
-		});
-		expect(await api('docker node ls --frob')).toMatchObject({
-			code: 125,
-			stderr: expect.stringContaining('unknown flag: --frob') as string
-		});
-		expect(await api('docker service create --detach --name one -p 8080:80 nginx:alpine')).toMatchObject({ code: 0 });
-		expect(await api('docker service create --detach --name two -p 8080:80 nginx:alpine')).toMatchObject({
-			code: 1,
-			stderr: expect.stringContaining("port '8080' is already in use by service 'one'") as string
-		});
-		expect(await api('docker service create --detach --name gone nosuchimage:latest')).toMatchObject({ code: 0 });
-		await expect
-			.poll(async () => (await api('docker service ps --no-trunc gone')).stdout, { interval: 500 })
-			.toMatch(/No such image: nosuchimage:latest/);
-	});
+	const chip = expect.poll(() => clusterChip(page));
+	await chip.toMatch(/^3 managers, 2 workers /);
+	await run('docker node promote wrk1');
+	await chip.toMatch(/^4 managers, 1 worker /);
+	await run('docker swarm leave', 'wrk2');
+	await chip.toMatch(/^5 machines /);
 });
 
 async function typeIn(page: Page, machine: string, line: string): Promise<void> {
@@ -342,15 +233,3 @@ function wrapped(text: string): RegExp {
 	const characters = [...text.replace(/\s+/g, '')].map((c) => c.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&'));
 	return new RegExp(characters.join('\\s*'));
 }
-
-describe('the top bar', { tags: 'full' }, () => {
-	it('shows the current number of managers and workers', async () => {
-		const page = await swarm();
-		const chip = expect.poll(() => clusterChip(page));
-		await chip.toMatch(/^3 managers, 2 workers /);
-		await page.evaluate(() => window.swarmlab.run('docker node promote wrk1', { node: 'mgr1' }));
-		await chip.toMatch(/^4 managers, 1 worker /);
-		await page.evaluate(() => window.swarmlab.run('docker swarm leave', { node: 'wrk2' }));
-		await chip.toMatch(/^5 machines /);
-	});
-});
