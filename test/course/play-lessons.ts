@@ -15,25 +15,10 @@ import { fitsStrip } from './checkers/strip.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { guidedLessons } from './guided.ts';
 
-/** The chapters that `npm test` plays: the introduction, and those based on published articles. */
-const QUICK_CHAPTERS = [
-	'first-steps',
-	'deep-dive',
-	'accessing-services',
-	'classic-swarm',
-	'pi-swarm-mode',
-	'quick-start'
-];
 export const GUIDED_IDS = [...new Set(guidedLessons().files.map(({ id }) => id))];
 
-/** Whether `npm test` plays a lesson. */
-export const isQuickLesson = (id: string): boolean => QUICK_CHAPTERS.includes(COURSE.course.defaults.get(id)!.chapter);
-
-/**
- * The only lesson that gets every check here. For the others, own-test.long.test.ts tries wrong attempts and
- * alternative solutions, and goals/needless-commands.long.test.ts omits commands.
- */
-const IN_FULL = 'first-swarm';
+/** The lesson that `npm test` plays. It's also played without each of its commands, to find needless ones. */
+export const FIRST_LESSON = 'first-swarm';
 /** Each lesson's minimum number of steps, checks and so on. REWRITE=1 raises the minimums to the current counts. */
 const FLOOR = 'test/course/floor.txt';
 const COUNTED = ['steps', 'checks', 'predictions', 'alternatives', 'wrongs', 'expects'] as const;
@@ -55,7 +40,7 @@ function renderFloors(floors: ReadonlyMap<string, Counts>): string {
 }
 
 /**
- * Adds a test for each lesson, which plays it once with all checkers attached.
+ * Adds a test for each lesson, which does what `swarmlab lesson test --seeds 1` does, with all checkers attached.
  * @returns the reports, which fill up as those tests run
  */
 export function playLessons(ids: readonly string[]): LessonReport[] {
@@ -76,14 +61,11 @@ export function playLessons(ids: readonly string[]): LessonReport[] {
 
 	test.each(ids)('%s passes its checks in every language', (id) => {
 		const languages = COURSE.files.filter((file) => file.id === id).map(courseLesson);
-		const own = testWith(
-			checkers,
-			languages,
-			id === IN_FULL ? { seeds: 1, mutate: () => true } : { seeds: 0, isQuick: true }
-		);
+		const own = testWith(checkers, languages, { seeds: 1, ...(id === FIRST_LESSON && { mutate: () => true }) });
 		reports.push(...own);
 		expect(own).toHaveLength(languages.length);
 		expect(own.flatMap(({ problems }) => problems)).toEqual([]);
+		if (id === FIRST_LESSON) expect(own[0]!.tally['CI-12']).toBeGreaterThan(0);
 		for (const report of own) {
 			expect(report.commands).toBeGreaterThan(0);
 			expect(report.checks).toBeGreaterThan(0);

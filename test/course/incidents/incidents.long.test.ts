@@ -1,5 +1,5 @@
-// Tests what `../own-test.long` leaves out: more variants than an incident has causes, and its first edition. SEEDS=16 plays
-// 16 variants of each.
+// Plays each incident as `swarmlab lesson test` does: every cause, with all its fixes and wrong attempts. A full run adds a
+// variant, and SEEDS=16 plays 16 of each.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';
@@ -12,20 +12,17 @@ import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf } from '../../../src/core/lesson/lesson-types.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { chosen } from '../chosen.ts';
+import { byTier } from '../../support/tiers.ts';
+import { chosen, named } from '../chosen.ts';
 import { incidents } from './incidents.ts';
 
-const SEEDS = process.env['SEEDS'] ? Number(process.env['SEEDS']) : undefined;
-
-test.for(chosen(incidents()))(
-	'$id has its symptom in further variants, and only real fixes pass',
-	{ tags: ['full'], timeout: 1_800_000 },
-	({ id, languages }) => {
-		const reports = testLanguages(languages, { seeds: SEEDS ?? languages[0]!.incident!.causes.length + 1 });
-		const { tally } = reports[0]!;
-		console.log(`${id}: ${tally['CI-8']} variants, ${tally['CI-2'] + tally['CI-3']} fixes, ${tally['CI-4']} refusals`);
+test.for(incidents().filter(({ id }) => named?.includes(id) ?? true))(
+	'$id has its symptom with each cause, and only real fixes pass',
+	({ languages }) => {
+		const { length } = languages[0]!.incident!.causes;
+		const reports = testLanguages(languages, { seeds: Number(process.env['SEEDS'] ?? length + byTier(0, 1)) });
 		expect(reports.flatMap(({ problems }) => problems)).toEqual([]);
-		expect(tally['CI-8']).toBeGreaterThan(0);
+		expect(reports[0]!.tally['CI-8']).toBeGreaterThanOrEqual(length);
 	}
 );
 
