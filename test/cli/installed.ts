@@ -19,7 +19,6 @@ import { dirname, join, resolve } from 'node:path';
 import { load } from 'js-yaml';
 import { launchBrowser } from '../support/install/browser.ts';
 import { serveStatic } from '../support/static-site.ts';
-import { IS_FULL } from '../support/tiers.ts';
 
 const project = resolve('.');
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-installed-'));
@@ -164,7 +163,7 @@ createWorld({ size: 3 });
 		) && hashes.every(([name, hash]) => hashOf(name).startsWith(hash))
 	);
 
-	if (IS_FULL) check('the first lesson can be finished in that site', playsFirstLesson(site));
+	check('the first lesson can be finished in that site', playsFirstLesson(site));
 
 	swarmlab('site --posts --out static');
 	check(

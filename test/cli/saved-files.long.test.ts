@@ -40,21 +40,17 @@ function loadedCourse(way?: (text: string) => Buffer): string {
 	]);
 }
 
-test(
-	'lessons, course, glossary and images load the same with any supported encoding or line ending',
-	{ tags: 'full' },
-	() => {
-		const clean = loadedCourse();
-		expect(clean).toContain('"images":[');
-		const ways = {
-			...WAYS,
-			'no-break spaces after the prompts': (text: string) => Buffer.from(text.replace(/^(\w+\$) /gm, '$1\u00a0'))
-		};
-		const wrong = Object.entries(ways).filter(([, way]) => loadedCourse(way) !== clean);
-		expect(wrong.map(([name]) => name)).toEqual([]);
-		console.log(`${Object.keys(ways).length} ways to save ${LESSONS.length * 2 + 4} files`);
-	}
-);
+test('lessons, course, glossary and images load the same with any supported encoding or line ending', () => {
+	const clean = loadedCourse();
+	expect(clean).toContain('"images":[');
+	const ways = {
+		...WAYS,
+		'no-break spaces after the prompts': (text: string) => Buffer.from(text.replace(/^(\w+\$) /gm, '$1\u00a0'))
+	};
+	const wrong = Object.entries(ways).filter(([, way]) => loadedCourse(way) !== clean);
+	expect(wrong.map(([name]) => name)).toEqual([]);
+	console.log(`${Object.keys(ways).length} ways to save ${LESSONS.length * 2 + 4} files`);
+});
 
 const SCRIPT = `# Jürgen's first service: 你好
 # cluster 1m1w

@@ -1,4 +1,3 @@
-// @module-tag full
 import { expect, test } from 'vitest';
 import { CappedProcess } from './capped.ts';
 import { playCapped } from '../real/fuzz/play-capped.ts';

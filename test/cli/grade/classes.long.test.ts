@@ -76,7 +76,7 @@ it.each(Object.keys(LAYOUTS) as Layout[])('no honest learner is accused or missi
 	expect(learners).toBeGreaterThan(0);
 });
 
-describe.each(byTier<Layout[]>(['Moodle'], ['Moodle', 'Canvas', 'Gradescope']))('on %s', (layout) => {
+describe.each<Layout>(['Moodle', 'Canvas', 'Gradescope'])('on %s', (layout) => {
 	const graded = (uploads: readonly (readonly [string, string | Uint8Array])[]) =>
 		marksFor({
 			'all.zip': downloadOf(

@@ -1,5 +1,4 @@
 // Tests `swarmlab lesson from` with patterns from real blog posts that are hard to convert.
-// @module-tag full
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readTranscript } from '../../../src/cli/lessons/post/transcript.ts';
 import { swarmlab } from '../swarmlab.ts';
-import { byTier } from '../../support/tiers.ts';
 
 const POSTS = 'test/support/data/posts';
 /** The number of seeds to test each lesson with. Set POST_SEEDS=32 to match the CLI's default. */
@@ -42,7 +41,7 @@ describe('posts in different styles', { timeout: 300_000 }, () => {
 			expect(code, said).toBe(0);
 			await expect(`${said}\n${lesson}`).toMatchFileSnapshot(`../../support/data/posts/${name.replace('.md', '.txt')}`);
 			expect((await swarmlab('lesson', 'test', '--seeds', SEEDS, out)).stdout).toContain(' 0 problems found');
-			for (const encoding of byTier<BufferEncoding[]>(['utf16le'], ['utf8', 'utf16le']))
+			for (const encoding of ['utf8', 'utf16le'] as const)
 				expect(await convert(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, encoding), '1')).toMatchObject({
 					said,
 					lesson

@@ -44,7 +44,7 @@ function waysIn(value: unknown, way: readonly string[] = []): (readonly string[]
 	);
 }
 
-test('any list or object may be null', { tags: 'full' }, async () => {
+test('any list or object may be null', async () => {
 	// Without these fields, the engine can't be recognised as the leading manager.
 	const needed = ['/info Swarm', '/info Swarm Cluster', '/nodes', '/nodes 0 ManagerStatus'];
 	const ways = waysIn(swarmAnswers()).filter((way) => way.length > 1 || Array.isArray(swarmAnswers()[way[0]!]));

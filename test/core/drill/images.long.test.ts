@@ -1,6 +1,5 @@
 // Tests fire drills on images from public stack files, each deployed with a port but no other settings. Many images can't
 // start without settings, and the drill must report why.
-// @module-tag full
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/output/describe.ts';

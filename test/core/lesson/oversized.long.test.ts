@@ -1,4 +1,3 @@
-// @module-tag full
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

@@ -6,18 +6,12 @@ import { compile } from '../../../src/clone/compile.mjs';
 import { CappedProcess } from '../../support/capped.ts';
 import { CASES } from './cases.ts';
 import type { Played } from './player.ts';
-import { byTier, IS_FULL } from '../../support/tiers.ts';
 
 const file = await compile(join(import.meta.dirname, 'player.ts'));
 const player = new CappedProcess<string, Played>(file, { megabytes: 1024, seconds: 120 });
 afterAll(() => player.close());
 
-describe.each(Object.entries(CASES))('%s', (kind, all) => {
-	// MEMORY and LOOPS cases take seconds to reach their limit, so the quick test run only uses every sixth one.
-	const sample = ['MEMORY', 'LOOPS'].includes(kind) ? all.filter((_, i) => i % byTier(6, 1) === 0) : all;
-	const cases = sample.filter(([, , speed]) => IS_FULL || speed !== 'slow');
-	afterAll(() => console.log(`${kind}: ${cases.length} of ${all.length} oversized lines`));
-
+describe.each(Object.entries(CASES))('%s', (_, cases) => {
 	test.each(cases.map(([line, outcome]) => ({ name: line.slice(0, 80), line, outcome })))(
 		'$name',
 		async ({ line, outcome }) => {

@@ -1,4 +1,3 @@
-// @module-tag full
 import { expect, test } from 'vitest';
 import { clusterShape } from '../../../src/core/lesson/parse/cluster-yaml.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';

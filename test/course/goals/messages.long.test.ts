@@ -35,7 +35,7 @@ function messageAfter(play: TerminalPlay, ...lines: Line[]): GuideFinding | unde
 	return learner.finding();
 }
 
-test('a fault that is tried a second time still has its repair ahead', { tags: 'full' }, () => {
+test('a fault that is tried a second time still has its repair ahead', () => {
 	const attempt = ['power off leader', 30, 'repair', 30];
 	const lines = [...attempt, 'mgr1$ docker node promote wrk1 wrk2', 10, 'power off leader', 60];
 	expect(messageAfter(playAt('ship-finale/leader'), ...lines)).toEqual({
@@ -51,7 +51,7 @@ test("a command that failed before the repair doesn't lead to a restart", () => 
 	expect(isObstacle(messageAfter(playAt('swarm-managers/spare'), ...promote, ...cycle, ...again))).toBe(false);
 });
 
-test("an earlier step's right answer isn't blamed for what a fault does to another service", { tags: 'full' }, () => {
+test("an earlier step's right answer isn't blamed for what a fault does to another service", () => {
 	const play = playAt('swarm-replicas/memory');
 	const index = play.runner.state.current;
 	play.type([
@@ -71,13 +71,13 @@ test("an earlier step's right answer isn't blamed for what a fault does to anoth
 	expect(message?.kind === 'note' || (isObstacle(message) && message.isInNote)).toBe(true);
 });
 
-test('in a step that asks for a fault, the note about the wrong one stays', { tags: 'full' }, () => {
+test('in a step that asks for a fault, the note about the wrong one stays', () => {
 	const play = playAt('swarm-replicas/twice');
 	play.type(solutionOf(play.runner.step).slice(0, 1));
 	expect(messageAfter(play, 'power off wrk2', 30)).toMatchObject({ kind: 'blocking', isInNote: true });
 });
 
-test("the next card isn't named while a task is pending", { tags: 'full' }, () => {
+test("the next card isn't named while a task is pending", () => {
 	const play = playAt('ship-finale/worker');
 	const [, ...withoutLabel] = solutionOf(play.runner.step);
 	play.type([...withoutLabel.slice(0, 3), actionOf(20)]);

@@ -1,4 +1,4 @@
-// Tests the files that learners copy from "Go live" to their own servers. The lab-firewall suite runs the firewall script with
+// Tests the files that learners copy from "Go live" to their own servers. The suite `lab` runs the firewall script with
 // the real tools.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,14 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { writePlan, type ClassPlan } from '../../../src/classroom/class-plan.ts';
+import { expect, test } from 'vitest';
 import { testLanguages } from '../../../src/cli/lessons/test.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import type { Step } from '../../../src/core/lesson/lesson-types.ts';
-import { swarmlab } from '../../cli/swarmlab.ts';
-import { handedIn, Typist } from '../../support/typist.ts';
-import { byTier, IS_FULL } from '../../support/tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 import { COURSE, courseLesson } from '../course.ts';
 
 const languages = COURSE.files.filter(({ id }) => id === 'live-project').map(courseLesson);
@@ -33,20 +27,3 @@ test.each(byTier([2], [2, 3, 4]))(
 	},
 	900_000
 );
-
-// Only a full run needs this test, because ship-project.long.test.ts also covers the grading of variants.
-if (IS_FULL)
-	test('typed work is graded in the variant of its assignment', async () => {
-		const folder = mkdtempSync(join(tmpdir(), 'swarmlab-project-'));
-		onTestFinished(() => rmSync(folder, { recursive: true }));
-		const plan: ClassPlan = { name: 'Operations', lessons: ['live-project'], size: 100, due: Date.UTC(2027, 0, 8) };
-		const { kept } = new Typist(languages[0]!, plan, 'Ana').solve(0, 3);
-		writeFileSync(join(folder, 'ana.json'), handedIn(plan, 'Ana', [kept]));
-		const { stdout } = await swarmlab(
-			'grade',
-			folder,
-			'--assignment',
-			`https://example.org/#/class/${writePlan(plan)}`
-		);
-		expect(stdout).toMatch(/^Verified +10 of 10 +Ana/m);
-	}, 600_000);

@@ -205,7 +205,7 @@ test('a stack file that was edited in the shell is deployed in its last version'
 });
 
 // A regular expression with quadratic running time would make this test take many minutes.
-test('minified files are exported', { tags: 'full', timeout: 60_000 }, () => {
+test('minified files are exported', { timeout: 60_000 }, () => {
 	const play = new LessonPlay(lesson);
 	const texts = ['a=b(c);', 'login user curl ', ' ', 'a://b:', 'echo ', '~ ', 'for n in 1'].map(
 		(piece) => `x${piece.repeat(200_000 / piece.length)}x`

@@ -1,5 +1,5 @@
-// Tests that the folder exported from each project solution sets up the app on fresh machines. In a full run, those machines
-// must also pass the project's final tests.
+// Tests that the folder exported from each project solution sets up the app on fresh machines, which then
+// pass the project's final tests.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -9,13 +9,15 @@ import type { FolderFile } from '../../../src/core/lesson/export/folder/setup.ts
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { seemsDone } from '../../../src/core/lesson/run/step-state.ts';
-import { byTier, IS_FULL } from '../../support/tiers.ts';
+import { byTier } from '../../support/tiers.ts';
 import { COURSE, courseLesson } from '../course.ts';
 import { folderOf, NEW_PASSWORD, run, runFolder } from './run-folder.ts';
 import { StubServers } from './stub-servers.ts';
 
 const project = (id: string): Lesson =>
 	courseLesson(COURSE.files.find((file) => file.id === id && file.language === 'en')!);
+/** Each project has three solutions. */
+const DESIGNS = byTier([0], [0, 1, 2]);
 const PRACTICE_KEYS =
 	/PRIVATE KEY|SWMTKN|\$2y\$|"auths"|\b[0-9a-f]{32}\b|popcorn-|balcony-|matinee-|letmein|plum-kayak/;
 
@@ -58,7 +60,7 @@ function expectToPass(play: LessonPlay): void {
 	).toBe(true);
 }
 
-test.each([0, 1, 2])("live-project's design %i works with another domain, network and MTU", { tags: 'full' }, (nth) => {
+test.each(DESIGNS)("live-project's design %i works with another domain, network and MTU", (nth) => {
 	const lesson = project('live-project');
 	const traits = ({ cluster: { network, machines } }: Lesson): unknown[] => [
 		network,
@@ -82,7 +84,7 @@ test.each([0, 1, 2])("live-project's design %i works with another domain, networ
 	expectToPass(real);
 });
 
-test.each(byTier([0], [0, 1, 2]))(
+test.each(DESIGNS)(
 	"ship-project's design %i works on fresh machines",
 	(nth) => {
 		const lesson = project('ship-project');
@@ -91,7 +93,6 @@ test.each(byTier([0], [0, 1, 2]))(
 		expect(
 			run(real, 'mgr3', 'curl -s -d item=umbrella 127.0.0.1:8410/cgi-bin/add; curl -s 127.0.0.1:8410').stdout
 		).toContain('umbrella');
-		if (!IS_FULL) return;
 		real.enter(lesson.steps.findLastIndex((step) => checksOf(step).length > 0));
 		run(real, 'mgr1', 'cd ~/lostfound; TAG=v9 bash deploy.sh');
 		expectToPass(real);

@@ -3,12 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { swarmlab } from '../../cli/swarmlab.ts';
-import { IS_FULL } from '../../support/tiers.ts';
 
-/** Stacks with a problem that the drill once missed. A full run adds the other field cases. */
 const STACKS = ['test/real/field/drill', 'test/real/field/patches'].flatMap((folder) =>
 	readdirSync(folder)
-		.filter((name) => name.endsWith('.yml') && (IS_FULL || name.startsWith('miss-')))
+		.filter((name) => name.endsWith('.yml'))
 		.map((name) => `${folder}/${name}`)
 );
 

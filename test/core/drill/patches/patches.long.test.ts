@@ -5,7 +5,6 @@ import { changesOf } from '../../../../src/core/drill/patches/diff.ts';
 import { findingsOf, hasErrors, type Report } from '../../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { drilled, orderOf, stackText } from '../drilled.ts';
-import { byTier } from '../../../support/tiers.ts';
 
 const withPatches = (text: string): Report => drilled(text, { skipsPatches: false });
 const stackOf = (...lines: string[]): string => `services:\n  app:\n${lines.map((line) => `    ${line}\n`).join('')}`;
@@ -38,7 +37,7 @@ const PATCHED: [cause: string, text: string, words: string[]][] = [
 	]
 ];
 
-test.each(byTier(PATCHED.slice(0, 1), PATCHED))(
+test.each(PATCHED)(
 	'a patch removes %s, and a second drill has nothing to add',
 	(cause, text, words) => {
 		const report = withPatches(text);
@@ -112,23 +111,19 @@ test.for([
 	expect(addedTo(text, report)).not.toMatch(cause === 'noRollback' ? /rollback/ : /start-first|replicas|parallelism/);
 });
 
-test.for([1, 2, 3])(
-	'a patched stack still works on a single node with max_replicas_per_node %i',
-	{ tags: 'full' },
-	(most) => {
-		const text = stackOf(...WEB, `deploy: {placement: {max_replicas_per_node: ${most}}}`);
-		const patched = withPatches(text).patched!.sources[0]!.text;
-		expect([patched.includes('start-first'), patched.includes('replicas: 2')]).toEqual([most > 1, most > 2]);
-		const swarm = emptySwarm('29', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 0) });
-		expect(
-			findingsOf(drilled(patched, { swarm }))
-				.map(({ kind }) => kind)
-				.join()
-		).not.toMatch(/stuck|never-starts|bad-release/);
-	}
-);
+test.for([1, 2, 3])('a patched stack still works on a single node with max_replicas_per_node %i', (most) => {
+	const text = stackOf(...WEB, `deploy: {placement: {max_replicas_per_node: ${most}}}`);
+	const patched = withPatches(text).patched!.sources[0]!.text;
+	expect([patched.includes('start-first'), patched.includes('replicas: 2')]).toEqual([most > 1, most > 2]);
+	const swarm = emptySwarm('29', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 0) });
+	expect(
+		findingsOf(drilled(patched, { swarm }))
+			.map(({ kind }) => kind)
+			.join()
+	).not.toMatch(/stuck|never-starts|bad-release/);
+});
 
-test('several threads give the same report as one', { tags: 'full', timeout: 2 * SLOW }, async () => {
+test('several threads give the same report as one', { timeout: 2 * SLOW }, async () => {
 	const services = Array.from({ length: 10 }, (_, i) => `  app${i}: {image: "example.com/app:\${TAG}"}\n`);
 	const order = orderOf(`services:\n${services.join('')}`, { variable: () => 'seven' });
 	const here = new Set<string>();

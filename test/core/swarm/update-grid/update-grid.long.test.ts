@@ -5,11 +5,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { GRID, RECORDING, type Case, type Result } from './grid.ts';
 import { simulation } from './simulated.ts';
-import { IS_FULL } from '../../../support/tiers.ts';
 
 const TRIES = 60;
-/** The grid's second round repeats the first with other policies and orders. */
-const CASES = GRID.filter(({ name }) => IS_FULL || !name.startsWith('grid1'));
 const recorded = readFileSync(RECORDING, 'utf8')
 	.trim()
 	.split('\n')
@@ -26,7 +23,7 @@ const isRace = ({ release, order, delay, parallelism, ratio }: Case): boolean =>
 test('updates end as they did on a real swarm', { timeout: 600_000 }, () => {
 	const play = simulation();
 	let repeated = 0;
-	for (const each of CASES) {
+	for (const each of GRID) {
 		const runs = recorded.filter(({ name }) => name === each.name);
 		expect(runs[0]).toMatchObject(each);
 		const real = runs.map(({ outcome }) => outcome);
@@ -44,7 +41,7 @@ test('updates end as they did on a real swarm', { timeout: 600_000 }, () => {
 		expect.soft(real, what).toContainEqual(outcome);
 	}
 	console.log(
-		`${CASES.length} cases, ${recorded.length} real runs, ${CASES.filter(isRace).length} races, ${repeated} differed at the first try`
+		`${GRID.length} cases, ${recorded.length} real runs, ${GRID.filter(isRace).length} races, ${repeated} differed at the first try`
 	);
-	expect(CASES.length).toBeGreaterThan(0);
+	expect(GRID.length).toBeGreaterThan(0);
 });
