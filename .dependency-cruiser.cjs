@@ -147,7 +147,7 @@ module.exports = {
 			to: { path: '^test/' }
 		},
 		{
-			name: 'the command line loads the harness on demand',
+			name: 'the command line loads test code on demand',
 			severity: 'error',
 			from: { path: '^src/cli/main\\.ts$' },
 			to: { path: '^test/(real|support)/', dynamic: false }

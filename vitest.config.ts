@@ -11,7 +11,6 @@ import { LongestFirst } from './test/support/run/slowest.ts';
 const LONG = 'test/**/*.long.test.ts';
 const PUBLIC = 'test/**/*.public.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
-const CLIENT_28 = 'test/real/conformance/client-28.long.test.ts';
 
 const native = nativeModules();
 
@@ -50,8 +49,7 @@ export default defineConfig({
 			{
 				test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: ['test/browser/**', LONG, PUBLIC, SHARED] }
 			},
-			{ test: { name: 'long', include: [LONG], exclude: [CLIENT_28] } },
-			{ test: { name: 'client-28', include: [CLIENT_28] } },
+			{ test: { name: 'long', include: [LONG] } },
 			{ test: { name: 'public', include: [PUBLIC] } },
 			{ test: { name: 'shared', include: [SHARED] } }
 		]

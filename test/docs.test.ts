@@ -14,7 +14,8 @@ const PAGES = [
 		...inside('docs'),
 		...inside('src')
 	],
-	...['.', ...readdirSync('test')].map((folder) => join('test', folder, 'README.md'))
+	'test/README.md',
+	...['test', 'test/real'].flatMap((parent) => readdirSync(parent).map((folder) => join(parent, folder, 'README.md')))
 ].filter((path) => path.endsWith('.md') && existsSync(path));
 
 const withoutFences = (page: string): string => readFileSync(page, 'utf8').replace(/^(`{3,})[^]*?^\1$/gm, '');

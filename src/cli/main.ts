@@ -18,7 +18,7 @@ interface CommandRow {
 	text: string;
 	/** True if the command needs the translated UI texts to be loaded. */
 	needsTexts?: true;
-	/** Loads the command on demand. This speeds up startup, and keeps the test harness out of users' commands. */
+	/** Loads the command on demand. This speeds up startup, and keeps test code out of users' commands. */
 	load(): Promise<Command>;
 }
 

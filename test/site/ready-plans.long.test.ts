@@ -99,7 +99,7 @@ test('a poll that the simulation decides takes its right answer from its case', 
 	expect(answers).toEqual([['swarm-mesh/answers.who.predict', ['<code>web.1</code>']]]);
 });
 
-test("each poll's case can be cut from its step's film", { tags: 'full' }, async () => {
+test("each poll's case can be cut from its step's film", async () => {
 	await loadLanguages();
 	const footages = new Map<string, Footage>();
 	const polls = COMPLETE_LANGUAGES.flatMap((language) =>

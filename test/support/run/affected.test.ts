@@ -9,14 +9,14 @@ import { dependentsOf, importersIn } from './importers.ts';
 const tests = gitPaths('ls-files', 'test/*.test.ts');
 
 it.each([
-	['lessons/ship-stack/zh-CN.md', 'lessons/lessons.long lessons/own-test.long lessons/content/translations'],
-	['lessons/incident-no-leader/en.md', 'lessons/own-test.long lessons/incidents/incidents.long lessons/editions'],
-	['lessons/errors/nodes.yaml', 'errors/production.long'],
+	['lessons/ship-stack/zh-CN.md', 'course/lessons.long course/content/translations'],
+	['lessons/incident-no-leader/en.md', 'course/incidents/incidents.long course/editions'],
+	['lessons/errors/nodes.yaml', 'course/errors/production.long'],
 	['docs/reference/classes.md', 'docs'],
 	['src/app/cluster/diagrams/rollout/Rollout.svelte', 'browser/diagrams/rollout'],
 	['src/app/cluster/diagrams/raft/raft-layout.ts', 'browser/diagrams/fault-menu'],
 	['src/core/shell/interpreter/compound.ts', 'core/shell/bash-comparison.long'],
-	['test/real/replay/differences-29.txt', 'replay/engine-29.long']
+	['test/real/replay/differences-29.txt', 'real/replay/engine-29.long']
 ])('%s selects %s', (changed, names) => {
 	const selected = testsFor(changed, tests, (test) => readFileSync(test, 'utf8'));
 	expect(selected).toEqual(expect.arrayContaining(names.split(' ').map((name) => `test/${name}.test.ts`)));

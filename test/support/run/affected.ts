@@ -20,9 +20,8 @@ const RULES: readonly (readonly [changed: RegExp, tests: RegExp])[] = [
 	[/^lessons\/errors\//, /^test\/course\/errors\//],
 	[/^lessons\//, /^test\/(?:course\/(?:content\/[\w-]+|editions|incidents\/incidents)|stored\/steps)\.test/],
 	[/^lessons\/[^/]+\.yaml$/, /^test\/course\/(?:lessons|own-images)\.test/],
-	[/^lessons\/how-swarm-works\//, /^test\/course\/own-test\./],
-	[/^lessons\/incident-/, /^test\/course\/(?:own-test|incidents\/(?:incidents|test-alone))\./],
-	[/^lessons\/(?!incident-|errors\/|editions\/|how-swarm-works\/).*\//, /^test\/course\/(?:lessons|own-test)\.long/],
+	[/^lessons\/incident-/, /^test\/course\/incidents\/(?:incidents|test-alone)\./],
+	[/^lessons\/(?!incident-|errors\/|editions\/).*\//, /^test\/course\/lessons\.long/],
 	[/^\.github\/|^\.ci\//, /^test\/(?:cli\/(?:release|workflows)|support\/run\/suites)\./],
 	[/^src\/languages\//, /^test\/languages\/[\w-]+\.test/],
 	// Only a build and a browser show whether components work together.

@@ -7,7 +7,7 @@ import { isBrowserTest, isCode, isQuickTest, lessonOf, PACKAGE_FILES, testsFor }
 import { changedFiles, gitPaths } from './changed-files.ts';
 import { provideAll, type Need } from './needs.ts';
 import { describeGaps } from './not-run.ts';
-import { IN_BROWSERS, VITEST } from './suites.ts';
+import { BROWSER_CONFIG, VITEST } from './suites.ts';
 import { TAGS, withoutTags, type Tag } from './tags.ts';
 
 /** If more slow test files than this import a module, they use it as a tool instead of testing it. */
@@ -145,9 +145,8 @@ async function checkTests(): Promise<string[]> {
 		'slow',
 		tests.filter((test) => !isQuickTest(test) && !isBrowserTest(test))
 	);
-	await vitest('browser', tests.filter(isBrowserTest), IN_BROWSERS);
-	if (touches(PACKAGE_FILES))
-		await check('the package', ['--import=tsx', 'test/support/run/full.ts', '--fixed', 'package']);
+	await vitest('browser', tests.filter(isBrowserTest), `--config=${BROWSER_CONFIG}`);
+	if (touches(PACKAGE_FILES)) await check('the package', ['--import=tsx', 'test/support/run/main.ts', 'package']);
 	return tests;
 }
 
@@ -159,8 +158,7 @@ try {
 	const left = allTests.filter((test) => !tests.includes(test));
 	const [quick, browser] = [left.filter(isQuickTest).length, left.filter(isBrowserTest).length];
 	console.log(`\nPassed after ${Math.round(process.uptime())} s.
-Left to .ci/run: ${quick} quick, ${left.length - quick - browser} slow and ${browser} browser test files, ${touches(PACKAGE_FILES) ? '' : 'the package, '}sizes, layers, unused code, and lint of the other files.
-Tests with the tag "full" need FULL=1.`);
+Left to .ci/run: ${quick} quick, ${left.length - quick - browser} slow and ${browser} browser test files, ${touches(PACKAGE_FILES) ? '' : 'the package, '}sizes, layers, unused code, and lint of the other files.`);
 } catch (error) {
 	for (const child of running) child.kill();
 	process.stdout.write(`${(error as Error).message}\n`, () => process.exit(1));

@@ -9,6 +9,8 @@ test.each([
 	['gnu', 'none', 'win32', true],
 	['shared', 'references', 'linux', true],
 	['docker-28', 'references', 'linux', true],
+	['docker-28', 'unavailable', 'linux', true],
+	['docker-29', 'unavailable', 'linux', false],
 	['docker-28', 'none', 'linux', false]
 ] as const)('a run without %s that tolerates %s passes on %s: %s', (need, tolerance, platform, passes) => {
 	expect(isAcceptable({ tests: 'some tests', need }, tolerance, platform)).toBe(passes);

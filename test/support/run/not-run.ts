@@ -7,11 +7,12 @@ export interface Gap {
 	need: Need;
 }
 
-/** The kinds of need that a run may pass without. */
-export type Tolerance = 'all' | 'references' | 'none';
+/** The kinds of need that a run may pass without. Of the references, the tests can't download those that are 'unavailable'. */
+export type Tolerance = 'all' | 'references' | 'unavailable' | 'none';
 
 export function isAcceptable({ need }: Gap, tolerance: Tolerance, platform = process.platform): boolean {
 	if (tolerance === 'all' || isUnsupported(need, platform)) return true;
+	if (tolerance === 'unavailable') return need === 'shared' || need === 'docker-28';
 	return tolerance === 'references' && 'isReference' in NEEDS[need];
 }
 

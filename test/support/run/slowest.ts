@@ -2,9 +2,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The slowest test files. They start first, so that no worker is left running a long file at the end. */
 const SLOWEST = [
-	'course/lessons',
-	'course/own-test.long',
 	'course/lessons.long',
+	'course/incidents/incidents.long',
 	'real/replay/replay.long',
 	'stored/courses.long',
 	'cli/grade.long',

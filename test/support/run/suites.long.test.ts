@@ -5,10 +5,12 @@ import { join, relative, resolve } from 'node:path';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { SAMPLES } from '../tiers.ts';
-import { QUICK_PROJECTS, SUITES } from './suites.ts';
+import { BROWSER_CONFIG, LAB_CHECKS, SUITES } from './suites.ts';
 
-const workflow = readFileSync('.github/workflows/full.yml', 'utf8');
-const { jobs } = load(workflow) as { jobs: { full: { strategy: { matrix: { suite: string[] } } } } };
+const { jobs } = load(readFileSync('.github/workflows/test.yml', 'utf8')) as {
+	jobs: { ci: { strategy: { matrix: { part: string[] } } } };
+};
+const CI_PARTS = /parts=\((checks .*)\)/.exec(readFileSync('.ci/run', 'utf8'))![1]!.split(' ');
 
 function listed(config: string): { file: string; projectName: string }[] {
 	const words = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', `--config=${config}`, '--json'];
@@ -16,11 +18,10 @@ function listed(config: string): { file: string; projectName: string }[] {
 	return JSON.parse(json) as ReturnType<typeof listed>;
 }
 
-test('`.ci/run` loads every test file exactly once', () => {
-	const suites = Object.values(SUITES).filter(({ isOnlyInFull }) => !isOnlyInFull);
-	const commands = [...Object.values(QUICK_PROJECTS), ...suites.flatMap(({ vitest = [] }) => vitest)].join(' ');
-	const projects = [...commands.matchAll(/--project[ =](\S+)/g)].map(([, name]) => name);
-	const run = ['vitest.config.ts', 'test/browser/vitest.config.ts']
+test('`.ci/run` runs every suite but the lab, and so every test file exactly once', () => {
+	expect(CI_PARTS).toEqual(['checks', ...Object.keys(SUITES).filter((name) => name !== 'lab')]);
+	const projects = Object.values(SUITES).flatMap(({ vitest }) => vitest?.projects ?? []);
+	const run = ['vitest.config.ts', BROWSER_CONFIG]
 		.flatMap(listed)
 		.filter(({ projectName }) => projects.includes(projectName));
 	const files = ['src', 'test']
@@ -28,29 +29,23 @@ test('`.ci/run` loads every test file exactly once', () => {
 		.filter((file) => file.endsWith('.test.ts') && !file.startsWith(join('test', 'output')));
 	console.log(`${files.length} test files in ${projects.length} projects`);
 	expect(run.map(({ file }) => relative('.', file)).sort()).toEqual(files.sort());
-	expect(workflow).toContain('- run: npm test\n');
 });
 
-test.each(Object.entries(SUITES))('GitHub runs all of %s, or says that it leaves it to .ci/run', (name, suite) => {
-	const own = jobs.full.strategy.matrix.suite.filter((line) => line.split(' ').includes(name));
-	if (suite.needs.some((need) => need === 'shared' || need === 'docker-28')) {
-		expect([own, suite.isOnlyInFull]).toEqual([[], undefined]);
-		expect(workflow).toContain(`Not run here::${name} `);
-		return;
-	}
+test.each(CI_PARTS)('GitHub runs all of %s', (name) => {
+	const own = jobs.ci.strategy.matrix.part.filter((line) => line.split(' ').includes(name));
 	expect(own.length).toBeGreaterThan(0);
 	expect(own.map((line) => /--shard=(\S+)/.exec(line)?.[1] ?? '1/1')).toEqual(
 		own.map((_, i) => `${i + 1}/${own.length}`)
 	);
 });
 
-test('each script for the lab is in a suite', () => {
-	const forLab = readdirSync('test/cli/real', { recursive: true, encoding: 'utf8' })
-		.map((name) => `test/cli/real/${name}`)
+test('the suite `lab` runs each script for the lab', () => {
+	const forLab = readdirSync('test/real/lab/checks', { recursive: true, encoding: 'utf8' })
+		.map((name) => `test/real/lab/checks/${name}`)
 		.filter((file) => file.endsWith('.ts') && readFileSync(file, 'utf8').includes(`npm run lab -- ${file}`));
 	expect(forLab.sort()).toEqual(
-		Object.values(SUITES)
-			.flatMap(({ inLab }) => inLab?.filter((word) => word.endsWith('.ts')) ?? [])
+		LAB_CHECKS.flat()
+			.filter((word) => word.endsWith('.ts'))
 			.sort()
 	);
 });
@@ -63,11 +58,11 @@ test('the samples name lessons and scripts that exist', () => {
 });
 
 test.each([
-	['client-28', 1, /0 of 1 suites passed[^]*\nNot run: .*\n {2}That needs the docker client 28\.2/],
+	['long', 1, /0 of 1 suites passed[^]*\nNot run: .*\n {2}That needs the docker client 28\.2/],
 	['lab', 1, /0 of 1 suites passed/],
 	['nosuch', 2, /no suite called nosuch/]
 ])("without any programs, %s doesn't pass", (name, code, message) => {
-	const { status, stdout, stderr } = spawnSync(process.execPath, ['--import=tsx', 'test/support/run/full.ts', name], {
+	const { status, stdout, stderr } = spawnSync(process.execPath, ['--import=tsx', 'test/support/run/main.ts', name], {
 		encoding: 'utf8',
 		env: { ...process.env, PATH: '/nonexistent' }
 	});
