@@ -1,8 +1,8 @@
 /**
  * A command line, and a pattern for its output followed by `exit N`. Real tools' messages come from bash 5.2, the GNU
- * utilities and docker 28.2.2. Only a full run tries the slow ones.
+ * utilities and docker 28.2.2.
  */
-export type Case = readonly [line: string, outcome: RegExp, speed?: 'slow'];
+export type Case = readonly [line: string, outcome: RegExp];
 
 const A = 'a'.repeat(60);
 const nested = (open: string, inner: string, close: string, depth = 20_000): string =>
@@ -35,13 +35,13 @@ export const PATTERNS: readonly Case[] = [
 	[`echo ${A}- | grep -oP '(a*)*b'`, NO_MATCH],
 	[`echo ${A} | grep '${'.*'.repeat(20)}b'`, NO_MATCH],
 	[`echo ${A} | grep -cE '(a?){60}a{60}'`, prints('1')],
-	[`echo ${A}- | grep -E '^(a*)*(a*)*\\1\\2b'`, limit('pattern', 2), 'slow'],
-	[`echo ${A}- | grep -P '^(?=(a+)+$)'`, limit('pattern', 2), 'slow'],
+	[`echo ${A}- | grep -E '^(a*)*(a*)*\\1\\2b'`, limit('pattern', 2)],
+	[`echo ${A}- | grep -P '^(?=(a+)+$)'`, limit('pattern', 2)],
 	[`echo a | grep -E 'a{99999}'`, prints('grep: Regular expression too big', 2)],
 	[`echo a | grep -E '((a{1000}){1000}){1000}'`, limit('pattern', 2)],
 	[`echo a | grep -E '((((){1000}){1000}){1000}){1000}'`, limit('pattern', 2)],
 	[`echo a | grep -E '${nested('(', 'a', ')')}'`, TOO_DEEP],
-	[`head -c 1000000 /dev/zero | tr '\\0' a | grep -c 'a*b'`, prints('0', 1), 'slow'],
+	[`head -c 1000000 /dev/zero | tr '\\0' a | grep -c 'a*b'`, prints('0', 1)],
 	[`echo ${A}- | sed -E 's/(a+)+$/x/'`, prints(`${A}-`)],
 	[`echo ${A}- | sed -n '/\\(a*\\)*b/p'`, prints('')],
 	[`head -c 200000 /dev/zero | tr '\\0' a | sed -E 's/a*b|a/x/g' | wc -c`, prints('200000')],
@@ -51,7 +51,7 @@ export const PATTERNS: readonly Case[] = [
 	[`[[ ${A} == ${'*a'.repeat(20)}b ]]`, NO_MATCH],
 	[`[[ ${A}- == +(+(a)) ]]`, NO_MATCH],
 	[`p='${'+('.repeat(5000)}a'; a=${'a'.repeat(2000)}; a=\${a##$p}; echo \${#a}`, prints('2000')],
-	[`p='${'['.repeat(20_000)}\\]'; [[ a == $p ]]`, ENDLESS, 'slow'],
+	[`p='${'['.repeat(20_000)}\\]'; [[ a == $p ]]`, ENDLESS],
 	[`touch ${A}; echo ${'*a'.repeat(20)}b | wc -w`, prints('1')],
 	[`a=${A}; p='${'*a'.repeat(20)}b'; a=\${a##$p}; a=\${a%$p}; a=\${a//$p}; echo \${#a}`, prints('60')],
 	[`${doubled(17)}; a=\${a#*b}; a=\${a%%b*}; a=\${a/a*b}; echo \${#a}`, prints('131072')],
@@ -187,16 +187,16 @@ export const NESTING: readonly Case[] = [
 	[`[[ ${nested('( ', 'a', ' )')} ]]`, TOO_DEEP],
 	[`[ ${nested('\\( ', 'a', ' \\)')} ]`, TOO_DEEP],
 	[`[ ${'! '.repeat(20_000)}a ]`, /^exit 0$|deep/],
-	[`echo ${nested('{a,', 'b', '}')}`, TOO_DEEP, 'slow'],
-	[`echo ${'{'.repeat(20_000)}{a,b} | wc -c`, ENDLESS, 'slow'],
+	[`echo ${nested('{a,', 'b', '}')}`, TOO_DEEP],
+	[`echo ${'{'.repeat(20_000)}{a,b} | wc -c`, ENDLESS],
 	[`echo ${'['.repeat(20_000)} | wc -c`, prints('20001')],
 	[`p='${nested('+(', 'a', ')')}'; [[ a == $p ]]`, TOO_DEEP],
 	[`echo '${nested('[', '', ']')}' | wc -c`, prints('40001')],
 	[`${'true && '.repeat(20_000)}echo a`, prints('a')],
 	[`echo a${' | cat'.repeat(20_000)}`, limit('processes', 137)],
-	[`${'command '.repeat(20_000)}echo a`, /nesting level exceeded/, 'slow'],
-	[`${'timeout 5 '.repeat(20_000)}true`, ENDLESS, 'slow'],
-	[`${'env '.repeat(5000)}echo a`, /swarmlab: /, 'slow'],
+	[`${'command '.repeat(20_000)}echo a`, /nesting level exceeded/],
+	[`${'timeout 5 '.repeat(20_000)}true`, ENDLESS],
+	[`${'env '.repeat(5000)}echo a`, /swarmlab: /],
 	[
 		`${Array.from({ length: 5000 }, () => 'echo a')
 			.join('\n')
@@ -211,7 +211,7 @@ export const NESTING: readonly Case[] = [
 	[`docker version -f '{{${nested('(', '1', ')')}}}'`, TOO_DEEP],
 	[`docker version -f '${nested('{{if 1}}', 'a', '{{end}}', 5000)}'`, TOO_DEEP],
 	[`docker service create -d --hostname '{{${nested('(', '1', ')')}}}' nginx`, /swarmlab: [^\n]*deep/],
-	[stack(`${SERVICE}x-a: ${nested('[', '', ']')}`), prints('yaml: line 4: exceeded max depth of 10000', 1), 'slow'],
+	[stack(`${SERVICE}x-a: ${nested('[', '', ']')}`), prints('yaml: line 4: exceeded max depth of 10000', 1)],
 	[stack(`${SERVICE}x-a: ${nested('{a: ', '1', '}', 5000)}`), TOO_DEEP],
 	[stack(`${SERVICE}x-a:\n  ${'- '.repeat(5000)}a`), TOO_DEEP],
 	[stack(`${SERVICE}x-a: ${nested('[', '', ']', 150)}`), /exit 0$/],
@@ -248,7 +248,7 @@ export const LOOPS: readonly Case[] = [
 	["awk 'BEGIN { while (1); }'", ENDLESS],
 	["awk 'function f(n) { if (n) { f(n - 1); f(n - 1) } } BEGIN { f(99) }'", ENDLESS],
 	["echo | sed ':a; ba'", ENDLESS],
-	['f() { (($1)) && { f $(($1 - 1)); f $(($1 - 1)); }; }; f 60', ENDLESS, 'slow'],
+	['f() { (($1)) && { f $(($1 - 1)); f $(($1 - 1)); }; }; f 60', ENDLESS],
 	['a0=1; for i in {1..60}; do eval "a$i=a$((i - 1))+a$((i - 1))"; done; echo $((a60))', ENDLESS],
 	["docker version -f '{{range 99999999999}}{{end}}'", ENDLESS],
 	[
@@ -282,9 +282,9 @@ export const NUMBERS: readonly Case[] = [
 	['docker service create -d --mode replicated-job --replicas 10000000 --max-concurrent 1 alpine true', TOO_MANY_TASKS],
 	[stack(`${SERVICE}    deploy: {replicas: 10000000}`, 'deploy -d -c c.yml s'), TOO_MANY_TASKS],
 	['docker service create -d -p 1-65535:1-65535 nginx', /swarmlab: [^\n]*ports/],
-	['docker run -dq -p 1-65535:1-65535 nginx', /swarmlab: [^\n]*ports/, 'slow'],
+	['docker run -dq -p 1-65535:1-65535 nginx', /swarmlab: [^\n]*ports/],
 	['docker run -dq -P --expose 1-65535 nginx', /swarmlab: [^\n]*ports/],
-	[stack(`${SERVICE}    ports: ["1-65535:1-65535"]`, 'deploy -d -c c.yml s'), /swarmlab: [^\n]*ports/, 'slow'],
+	[stack(`${SERVICE}    ports: ["1-65535:1-65535"]`, 'deploy -d -c c.yml s'), /swarmlab: [^\n]*ports/],
 	[
 		'docker network create -d overlay --attachable --subnet 128.0.0.0/1 n; docker run -dq --network n nginx',
 		/exit \d+$/
@@ -295,8 +295,8 @@ export const NUMBERS: readonly Case[] = [
 		/exit \d+$/
 	],
 	['docker service create -d --generic-resource gpu=99999999999 nginx', /exit 0$/],
-	['docker service create -d --restart-delay 1ns alpine false; sleep 120', /exit 0$/, 'slow'],
-	['docker run -dq --health-cmd true --health-interval 1ms nginx; sleep 120', /exit 0$/, 'slow'],
+	['docker service create -d --restart-delay 1ns alpine false; sleep 120', /exit 0$/],
+	['docker run -dq --health-cmd true --health-interval 1ms nginx; sleep 120', /exit 0$/],
 	[
 		'docker swarm update --dispatcher-heartbeat 1ns; sleep 120; docker swarm update --dispatcher-heartbeat 5s',
 		/exit 0$/
@@ -310,7 +310,7 @@ export const NUMBERS: readonly Case[] = [
 	['timeout 1 sleep 99999999999999999999', prints('', 124)],
 	['date -d @99999999999999999', /exit 1$/],
 	['ping -c 1 -s 99999999999 localhost', /exit \d+$/],
-	['nc -z localhost 1-65535', /exit \d+$/, 'slow'],
+	['nc -z localhost 1-65535', /exit \d+$/],
 	["curl -s 'localhost:[1-999999999]'", /exit \d+$/],
 	['history 99999999999; shift 99999999999; echo a | head -n 99999999999', prints('a')]
 ];

@@ -46,6 +46,8 @@ export const nothingTouched = (): Touched => ({
 });
 
 const MAX_EFFECTS = 32;
+/** A scan touches thousands of ports, and no picture shows that many. */
+const MAX_PORTS = 100;
 
 /** Keeps `view.action` and `view.touched` up to date. */
 export function reduceActions(view: ClusterView, event: SeenEvent): void {
@@ -69,10 +71,12 @@ export function reduceActions(view: ClusterView, event: SeenEvent): void {
 	const { services = [], ports = [], machines = [] } = subjectOfEffect(effect, view);
 	const add = <T>(before: { list: readonly T[]; seq: number }, list: readonly T[]): typeof before =>
 		list.length === 0 ? before : { list: [...new Set([...(before.seq === seq ? before.list : []), ...list])], seq };
+	const { touched } = view;
+	const hasEnoughPorts = touched.ports.seq === seq && touched.ports.list.length >= MAX_PORTS;
 	view.touched = {
-		services: add(view.touched.services, services),
-		ports: add(view.touched.ports, ports),
-		machines: add(view.touched.machines, machines)
+		services: add(touched.services, services),
+		ports: hasEnoughPorts ? touched.ports : add(touched.ports, ports),
+		machines: add(touched.machines, machines)
 	};
 }
 
