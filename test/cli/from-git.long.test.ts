@@ -15,7 +15,7 @@ test('the package can be installed from its repository', () => {
 	writeFileSync(join(folder, 'package.json'), '{ "private": true }\n');
 	run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', `git+${pathToFileURL('.').href}`]);
 	expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['swarmlab']);
-	expect(run('node_modules/.bin/swarmlab', ['exec'], 'docker node ls\n')).toContain('Leader');
+	expect(run('node_modules/.bin/swarmlab', ['exec'], 'mgr1$ docker node ls\n')).toContain('Leader');
 	run('node_modules/.bin/swarmlab', ['site', '--posts', '--out', 'site']);
 	expect(existsSync(join(folder, 'site/embed.js'))).toBe(true);
 });
