@@ -91,7 +91,11 @@ it('"Pages" can be run by hand outside a fork', () => {
 it('a release only waits for jobs on Linux, and notes the result of the others once', { tags: 'gnu' }, () => {
 	const release = ourJobs('release.yml');
 	expect(release['package']!.needs).toBe('test');
-	for (const job of Object.values(ourJobs('full.yml'))) expect(job['runs-on']).toMatch(/^ubuntu-/);
+	const { test: called, ...own } = ourJobs('full.yml');
+	const { windows, ...shards } = ourJobs('test.yml');
+	expect(called).toEqual({ uses: './.github/workflows/test.yml', with: { full: true } });
+	expect(windows!.if).toBe('${{ !inputs.full }}');
+	for (const job of Object.values({ ...own, ...shards })) expect(job['runs-on']).toMatch(/^ubuntu-/);
 	expect(release['report']!.needs).toContain('other-systems');
 
 	const gh = 'gh() { if [ "$2" = view ]; then echo "$NOTES"; else cat; fi; }';
