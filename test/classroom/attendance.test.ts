@@ -102,3 +102,13 @@ it('every text in the CSV stays text', () => {
 	for (const text of ['May', 'Maya 2', 'Week 3', 'e']) expect(written(text)).toBe(text);
 	expect(written('Ana;=1+1')).toBe('Ana; =1+1');
 });
+
+it("counts a step whose solution was shown as done, in the total and in its lesson's column", () => {
+	const lessons = { one: { step: 'a', done: ['a'], assisted: ['a'], answers: {} } };
+	expect(csvParse(csvOf([], [{ ...fromHome(JURGEN), lessons }]))[0]).toMatchObject({
+		[t.csv.done]: '1',
+		[t.csv.assisted]: '1',
+		[t.csv.of('One', 1)]: '1',
+		[t.marks.points]: '0'
+	});
+});

@@ -10,15 +10,24 @@ const file = join(folder, 'script.txt');
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
-function exec(script: string): ReturnType<typeof swarmlab> {
+function exec(script: string, ...flags: string[]): ReturnType<typeof swarmlab> {
 	writeFileSync(file, script);
-	return swarmlab('exec', file);
+	return swarmlab('exec', ...flags, file);
 }
 
 test('a command that never ends times out, and the next one runs', async () => {
 	const { stdout } = await exec('mgr1$ while sleep 60; do :; done\nmgr1$ echo next\n');
 	expect(stdout).toContain('swarmlab: still running after 600 virtual seconds.');
 	expect(stdout).toContain('mgr1$ echo next\nnext\n');
+});
+
+test('--era also sets the version of the client', async () => {
+	const { stdout } = await exec(
+		"mgr1$ docker version -f '{{.Client.Version}} {{.Server.Version}}'\n",
+		'--era',
+		'19.03'
+	);
+	expect(stdout).toMatch(/^19\.03\S* 19\.03\S*$/m);
 });
 
 test("an internal error is reported in one line, with the script's line number", async () => {

@@ -65,6 +65,7 @@ it.each<[string, Post]>([
 	['cat', [`# cat a.yml\n${STACK}`]],
 	['a hint', [`# swarmlab: file a.yml\n${STACK}`]],
 	['the deploy', [say('Create a docker-compose.yml.'), STACK, 'docker stack deploy -c a.yml a']],
+	['the deploy with a long option', [STACK, 'docker stack deploy --compose-file=a.yml a']],
 	['the deploy in the block', [`${STACK}\n$ docker stack deploy -c a.yml a\n$ A= ls`]]
 ])('names a file after %s', (_, post) => {
 	const [file] = plan(...post).blocks[0]!.actions;

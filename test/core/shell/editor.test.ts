@@ -156,7 +156,7 @@ test("Tab completes commands, files, variables and a program's arguments", () =>
 	terminal.type('\x15');
 	expect(terminal.type('cat no\t')).toBe('cat notes.txt ');
 	terminal.type('\x15');
-	expect(terminal.type('cd ne\t')).toBe('cd new\\ dir/');
+	expect(terminal.type('cd n\t')).toBe('cd new\\ dir/');
 	terminal.type('\x15');
 	expect(terminal.type('cat "new\t')).toBe('cat "new dir/');
 	terminal.type('\x15');

@@ -33,6 +33,14 @@ it("offers a machine's possible faults, and a repair for each active one", () =>
 	expect(words(cluster({ paused: true }, true))).toEqual(['S stop', 'P powerOff', 'Z unpause', 'C heal', 'I offline']);
 });
 
+it.each([
+	[{ daemon: 'down' }, 'start mgr1'],
+	[{ power: 'off' }, 'power on mgr1'],
+	[{ paused: true }, 'resume mgr1']
+] as const)('repairs a machine with %j by typing "fault %s"', (facts, fault) => {
+	expect(machineActions(cluster(facts), 'mgr1').filter(({ isRepair }) => isRepair)).toMatchObject([{ fault }]);
+});
+
 it('offers to repair a network that has a blocked port', () => {
 	const view = cluster({});
 	view.apply({ type: 'fault', text: 'block mgr1 2377', seq: 9, t: 0, cause: 0 });

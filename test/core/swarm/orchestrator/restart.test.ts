@@ -151,4 +151,22 @@ describe('a task that ends or loses its node', () => {
 		swarm.run(6_000);
 		expect(swarm.running('web').map((task) => task.nodeId)).toEqual(['c']);
 	});
+
+	it('stays on a paused node that loses the label it needs, until the node is active again', () => {
+		const swarm = new TestSwarm(NODES);
+		const set = (availability: 'ACTIVE' | 'PAUSE', labels: Record<string, string>): void => {
+			swarm.updateNode('b', (node) => ({
+				...node,
+				spec: { ...node.spec, availability, annotations: { name: '', labels } }
+			}));
+			swarm.run(1_000);
+		};
+		set('ACTIVE', { disk: 'ssd' });
+		swarm.createService('web', 1, { placement: { constraints: ['node.labels.disk==ssd'] } });
+		swarm.run(1_000);
+		set('PAUSE', {});
+		expect(swarm.tasks('web').map(({ status }) => status.state)).toEqual(['RUNNING']);
+		set('ACTIVE', {});
+		expect(swarm.tasks('web')[0]!.status.state).toBe('REJECTED');
+	});
 });
