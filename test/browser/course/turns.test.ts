@@ -24,7 +24,9 @@ it("describes a command in words, accepts the learner's own version, and reveals
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'turns/revealed');
 
-	// On a phone, the machine's button leads to the command field.
+	// On a phone, the machine's button leads to the command field, even if the field's code arrives after the click.
+	const { promise: held, resolve: release } = Promise.withResolvers<void>();
+	await page.route('**/small-screen-*.js', (route) => held.then(() => route.continue()));
 	await page.setViewportSize({ width: 390, height: 844 });
 	await showPane(page, 'lesson');
 	await turns
@@ -32,5 +34,7 @@ it("describes a command in words, accepts the learner's own version, and reveals
 		.getByRole('button', { name: t.terminal('mgr1') })
 		.click();
 	await turns.last().waitFor({ state: 'hidden' });
+	expect(await page.locator('#terminal .line').count()).toBe(0);
+	release();
 	await page.locator('#terminal .line textarea:focus').waitFor();
 });

@@ -38,6 +38,8 @@
 
 	$effect(() => {
 		terminals.field = field;
+		// This component is loaded on demand. Until it's there, the terminal gets the focus that is meant for the field.
+		if (document.activeElement?.closest('.xterm')) field.focus();
 		return () => (terminals.field = undefined);
 	});
 
