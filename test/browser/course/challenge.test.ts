@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { page as words } from '../../../src/languages/en/page.ts';
 import { testing } from '../../../src/languages/en/testing.ts';
 import { axe, useSite } from '../support/site.ts';
-import { waitForFrames } from '../support/waits.ts';
+import { listenTo, waitForFrames } from '../support/waits.ts';
 import { trackWorkerCalls } from '../support/worker.ts';
 
 const site = useSite().withoutMotion();
@@ -60,7 +60,7 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 	expect(await finished.count()).toBe(1);
 });
 
-it("fast-forwards a lesson's setup", { tags: 'full' }, async () => {
+it("fast-forwards a lesson's setup", async () => {
 	const page = await site.open('#/lesson/ship-updates');
 	// Slow down to 0.1×, where the setup would take six minutes unless the page fast-forwards it.
 	await page.locator('#lesson .command > .body').waitFor();
@@ -71,7 +71,7 @@ it("fast-forwards a lesson's setup", { tags: 'full' }, async () => {
 	await page.locator('#goals').getByText(words.goals.stepDone).waitFor();
 });
 
-it("doesn't pass a solution that's undone while it's being tested", { tags: 'full' }, async () => {
+it("doesn't pass a solution that's undone while it's being tested", async () => {
 	const page = await site.open('#/lesson/first-swarm/back');
 	const goals = page.locator('#goals');
 	const finished = goals.getByText(words.goals.lessonDone);
@@ -105,14 +105,15 @@ it("doesn't pass a solution that's undone while it's being tested", { tags: 'ful
 	await finished.waitFor();
 });
 
-it('says how long a goal still has to wait', { tags: 'full' }, async () => {
+it('says how long a goal still has to wait', async () => {
 	const page = await site.open('#/lesson/ship-database/name');
+	const said = await listenTo(page, '#goals');
 	await page.evaluate(async () => {
 		const fix = "sed -i 's/HOST: mariadb/HOST: db/' compose.yaml && docker stack deploy -c compose.yaml shop";
 		await window.swarmlab.run(fix, { node: 'mgr1' });
+		window.swarmlab.speed(3);
 	});
-	const waiting = page.locator('#goals').getByText(/you'll reach this goal in [1-5] s/);
-	await waiting.waitFor();
-	await site.picture(page, 'challenge/waiting');
-	await waiting.waitFor({ state: 'detached' });
+	const countdown = /you'll reach this goal in [1-5] s/;
+	await expect.poll(said).toContainEqual(expect.stringMatching(countdown));
+	await page.locator('#goals').getByText(countdown).waitFor({ state: 'detached' });
 });

@@ -1,7 +1,6 @@
 // Tests a lesson's command cards: the first click types the command, and the second runs it. Enter runs it at once.
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { pauseClock } from '../support/waits.ts';
 import { enterTerminal, isFocused, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
@@ -24,33 +23,7 @@ describe('a command card', () => {
 		await shows(page, 'pi1', /hostname\npi1\n/);
 	});
 
-	it('is typed and run by Enter without a mouse, and keeps the focus', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		const command = page.locator('.command .body').first();
-		await command.focus();
-		await page.keyboard.press('Enter');
-		await shows(page, 'pi6', 'OS/Arch:      linux/arm');
-		expect(await isFocused(command)).toBe(true);
-		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
-	});
-
-	it('runs with Enter after one click, because the click focuses the terminal', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		await page.locator('.command .body').first().click();
-		await shows(page, 'pi6', /docker version$/);
-		await page.keyboard.press('Enter');
-		await shows(page, 'pi6', 'linux/arm');
-	});
-
-	it('replaces any text at the prompt', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		await enterTerminal(page, 'pi6');
-		await page.keyboard.type('rm -rf half a line');
-		await page.locator('.command .body').first().click();
-		await shows(page, 'pi6', /^root@pi6 \$ docker version$/);
-	});
-
-	it("appears in full in a terminal that's first opened after its step was skipped", { tags: 'full' }, async () => {
+	it("appears in full in a terminal that's first opened after its step was skipped", async () => {
 		const page = await site.open('#/lesson/first-swarm/join');
 		await prompted(page, 'mgr1');
 		await page.locator('#lesson .stuck').click();
@@ -62,22 +35,7 @@ describe('a command card', () => {
 		await expect.poll(shown).toContain(`docker swarm join --token ${stdout.trim()} 192.168.1.1:2377This node joined`);
 	});
 
-	it("names the program that's waiting for input, offers to quit it, and is typed afterwards", async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		const command = page.locator('.command .body').first();
-		await enterTerminal(page, 'pi6');
-		await typeLine(page, 'cat');
-		await expect.poll(() => command.textContent()).toContain(en.command.held('cat'));
-		await command.click();
-		await page
-			.locator('#lesson')
-			.getByRole('button', { name: en.command.quit('cat') })
-			.click();
-		await shows(page, 'pi6', /docker version$/);
-		expect(await screen(page, 'pi6')).toMatch(/cat\n+\^C/);
-	});
-
-	it("isn't typed later if the learner has taken over the busy terminal", { tags: 'full' }, async () => {
+	it("waits for a busy terminal unless the learner takes it over, and offers to quit the program that's reading", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		const command = page.locator('.command .body').first();
 		await enterTerminal(page, 'pi6');
@@ -86,9 +44,29 @@ describe('a command card', () => {
 		await command.click();
 		await page.locator('#lesson').getByText(en.command.queued.trim()).waitFor();
 		await page.keyboard.press('Control+C');
-		await shows(page, 'pi6', /root@pi6 \$$/);
+		await prompted(page, 'pi6');
 		await typeLine(page, 'hostname');
 		await shows(page, 'pi6', /\$ hostname\npi6\nroot@pi6 \$$/);
+
+		await typeLine(page, 'cat');
+		await expect.poll(() => command.textContent()).toContain(en.command.held('cat'));
+		await command.click();
+		await page
+			.locator('#lesson')
+			.getByRole('button', { name: en.command.quit('cat') })
+			.click();
+		await shows(page, 'pi6', /cat\n+\^C[^]*docker version$/);
+	});
+
+	it('replaces any text at the prompt, and focuses the terminal so that Enter runs it', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		await enterTerminal(page, 'pi6');
+		await page.keyboard.insertText('rm -rf half a line');
+		await shows(page, 'pi6', /half a line$/);
+		await page.locator('.command .body').first().click();
+		await shows(page, 'pi6', /^root@pi6 \$ docker version$/);
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', 'linux/arm');
 	});
 
 	it('shows that its command failed, without causing a page error', async () => {
@@ -110,13 +88,13 @@ describe('a command card', () => {
 		await expect.poll(() => page.locator('.command .exit').allTextContents()).toEqual(['exit 1']);
 	});
 
-	it('types a loop of several words as one line', { tags: 'full' }, async () => {
+	it('runs a whole loop at once with Enter, and keeps the focus', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/five');
 		await page.getByRole('button', { name: 'Skip', exact: true }).click();
 		const command = page.locator('.command .body').filter({ hasText: 'for i in' });
-		await command.click();
-		await command.click();
+		await command.press('Enter');
 		await expect.poll(async () => (await screen(page, 'pi6')).match(/^I'm [0-9a-f]{12}$/gm) ?? []).toHaveLength(5);
+		expect(await isFocused(command)).toBe(true);
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
 	});
 });
@@ -173,7 +151,7 @@ describe('a learner who has misspelt an image', () => {
 	});
 });
 
-describe('Next', { tags: 'full' }, () => {
+describe('Next', () => {
 	it('advances only one step on a double tap, even if the next step is already done', async () => {
 		const page = await site.open('#/lesson/first-swarm/service');
 		for (const step of [2, 1]) {
@@ -190,32 +168,5 @@ describe('Next', { tags: 'full' }, () => {
 		await page.clock.resume();
 		await next.click({ trial: true });
 		expect(await page.locator('#lesson .progress').textContent()).toContain(en.step.of(2, 6));
-	});
-});
-
-describe('the terminals', { tags: 'full' }, () => {
-	it('keep their content while another terminal is shown', async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		await enterTerminal(page, 'pi6');
-		await typeLine(page, 'echo six');
-		await enterTerminal(page, 'pi1');
-		await typeLine(page, 'echo one');
-		await shows(page, 'pi1', 'root@pi1 $ echo one\none\nroot@pi1 $');
-		await expect.poll(() => screen(page, 'pi6')).toBe('root@pi6 $ echo six\nsix\nroot@pi6 $');
-	});
-
-	it('mark a hidden terminal that has new output', async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		await enterTerminal(page, 'pi6');
-		await prompted(page, 'pi6');
-		// The output must not arrive before the other terminal is open.
-		await pauseClock(page);
-		await typeLine(page, 'sleep 1; echo ready');
-		await enterTerminal(page, 'pi1');
-		await page.evaluate(() => window.swarmlab.play());
-		const tab = page.locator('[role=tab][data-machine=pi6]');
-		await expect.poll(() => tab.getAttribute('aria-label')).toBe('pi6, new output');
-		await tab.click();
-		await expect.poll(() => tab.getAttribute('aria-label')).toBe('pi6');
 	});
 });

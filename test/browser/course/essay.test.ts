@@ -61,7 +61,6 @@ test.each(essays)('without scripts, a phone shows each figure with its text vers
 
 test.each(byTier([PHONE], [{}, PHONE]))(
 	'nothing moves when the scripts arrive and a figure plays: %j',
-	{ tags: 'full' },
 	async (options) => {
 		const page = await blankPage({ ...options, reducedMotion: 'no-preference' });
 		const { promise: held, resolve: release } = Promise.withResolvers<void>();
@@ -77,7 +76,7 @@ test.each(byTier([PHONE], [{}, PHONE]))(
 	}
 );
 
-test('shows a notice if the scripts fail to load', { tags: 'full' }, async () => {
+test('shows a notice if the scripts fail to load', async () => {
 	const page = await blankPage({});
 	await page.route('**/assets/*.js', (route) => route.abort());
 	await page.goto(`${site.origin}/${PAGE}`);
@@ -86,32 +85,29 @@ test('shows a notice if the scripts fail to load', { tags: 'full' }, async () =>
 	site.complaints = [];
 });
 
-test(
-	'the contents link to a section, and switching language keeps the position and the theme',
-	{ tags: 'full' },
-	async () => {
-		const page = await open(PAGE, PHONE);
-		const { id, title } = english.steps[2]!;
-		await page.getByRole('button', { name: 'Dark theme' }).click();
-		await page.getByRole('button', { name: 'Contents' }).click();
-		await page.getByRole('navigation').getByRole('link', { name: title }).click();
-		await page.waitForSelector(`[aria-current][href="#${id}"]`, { state: 'attached' });
-		expect(await page.locator('#essay-parts').isVisible()).toBe(false);
-		await page.locator('a[hreflang=zh-CN]').click();
-		await page.waitForURL(`**/how-swarm-works.zh-CN.html#${id}`);
-		expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
-		await awake(page);
-		expect(await axe(page)).toEqual([]);
-	}
-);
+test('the contents link to a section, switching language keeps the position and the theme, and a link opens a lesson', async () => {
+	const page = await open(PAGE, PHONE);
+	const { id, title } = english.steps[2]!;
+	await page.getByRole('button', { name: 'Dark theme' }).click();
+	await page.getByRole('button', { name: 'Contents' }).click();
+	await page.getByRole('navigation').getByRole('link', { name: title }).click();
+	await page.waitForSelector(`[aria-current][href="#${id}"]`, { state: 'attached' });
+	expect(await page.locator('#essay-parts').isVisible()).toBe(false);
+	await page.locator('a[hreflang=zh-CN]').click();
+	await page.waitForURL(`**/how-swarm-works.zh-CN.html#${id}`);
+	expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
+	await awake(page);
+
+	// A link into the app takes the essay's language along.
+	await page.locator(`#${id} .essay-lessons a`).first().click();
+	await page.waitForSelector('#lesson article[lang=zh-CN]');
+});
 
 test.each([
 	{ way: '[data-sandbox]', chosen: '', language: 'zh-CN' },
-	{ way: '.essay-lessons a', chosen: '', language: 'zh-CN' },
 	{ way: '.essay-lessons a', chosen: 'en', language: 'en' }
 ])(
 	"a translated essay sets the site's language, unless the reader has chosen one: %j",
-	{ tags: 'full' },
 	async ({ way, chosen, language }) => {
 		const page = await open(essayPageName(english.id, 'zh-CN'), { locale: 'en-US' });
 		if (chosen) await page.evaluate((tag) => localStorage.setItem('swarmlab.language', JSON.stringify(tag)), chosen);
@@ -125,9 +121,9 @@ test.each([
 );
 
 test('on a projector, each figure fits the screen alone, and the arrow keys lead through them', async () => {
-	const page = await open(PAGE, { viewport: { width: 1280, height: 720 } });
+	const page = await open(PAGE, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
 	expect(await axe(page)).toEqual([]);
-	await page.emulateMedia({ reducedMotion: 'reduce' });
+	await page.emulateMedia({ colorScheme: 'light' });
 	await page.getByRole('button', { name: 'Present' }).click();
 	const slide = page.locator('.essay-figure:visible');
 	for (const { id } of figures) {
@@ -145,35 +141,30 @@ test('on a projector, each figure fits the screen alone, and the arrow keys lead
 	expect(page.url()).toBe(`${site.origin}/${PAGE}#figure-${figures.at(-1)!.id}`);
 });
 
-test(
-	'on a projector, a switch only captures the arrow keys if it was focused by keyboard',
-	{ tags: 'full' },
-	async () => {
-		const at = figures.findIndex(({ controls }) => controls[0]?.kind === 'switch');
-		const page = await open(`${PAGE}?deck#figure-${figures[at]!.id}`);
-		const positions = page.getByRole('radio');
-		const chosen = page.getByRole('radio', { checked: true }).first();
-		const before = await chosen.innerText();
-		await tabTo(page, chosen);
-		await page.keyboard.press('ArrowRight');
-		expect(page.url()).toContain(`#figure-${figures[at]!.id}`);
-		expect(await chosen.innerText()).not.toBe(before);
-		await positions.first().click();
-		await page.keyboard.press('ArrowRight');
-		expect(page.url()).toContain(`#figure-${figures[at + 1]!.id}`);
+test('on a projector, a switch only captures the arrow keys if it was focused by keyboard', async () => {
+	const at = figures.findIndex(({ controls }) => controls[0]?.kind === 'switch');
+	const page = await open(`${PAGE}?deck#figure-${figures[at]!.id}`);
+	const positions = page.getByRole('radio');
+	const chosen = page.getByRole('radio', { checked: true }).first();
+	const before = await chosen.innerText();
+	await tabTo(page, chosen);
+	await page.keyboard.press('ArrowRight');
+	expect(page.url()).toContain(`#figure-${figures[at]!.id}`);
+	expect(await chosen.innerText()).not.toBe(before);
+	await positions.first().click();
+	await page.keyboard.press('ArrowRight');
+	expect(page.url()).toContain(`#figure-${figures[at + 1]!.id}`);
 
-		await page.emulateMedia({ media: 'print' });
-		expect(await page.locator('.essay-figure:visible').count()).toBe(figures.length);
-	}
-);
+	await page.emulateMedia({ media: 'print' });
+	expect(await page.locator('.essay-figure:visible').count()).toBe(figures.length);
+});
 
-test('the start page and the search link to the essay, which links to the lessons', { tags: 'full' }, async () => {
+test('the start page and the search link to the essay', async () => {
 	const page = await site.open('', { reducedMotion: 'reduce' });
 	expect(await page.getByRole('link', { name: english.title }).getAttribute('href')).toBe(PAGE);
 	const { id, title } = english.steps[2]!;
 	await page.keyboard.press('Alt+/');
 	await page.locator('dialog input').fill(title);
 	await page.locator(`dialog a[href="${PAGE}#${id}"]`).click();
-	await page.locator(`#${id} .essay-lessons a`).first().click();
-	await page.waitForSelector('#lesson h1');
+	await page.locator(`#${id}:target`).waitFor();
 });

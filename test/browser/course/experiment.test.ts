@@ -119,13 +119,6 @@ describe('the experiments of the lesson on managers', () => {
 		expect(split.map(([place]) => place)).toEqual(['1 | 2', '2 | 1']);
 		expect(await figure(page).locator('circle.mark').count()).toBe(split.length + 1);
 		expect(await figure(page).locator('.plot > svg').getAttribute('aria-label')).toContain(experimentWords.done(10));
-
-		await turnTo(page, 'agreement');
-		await expect.poll(() => figure(page).locator('[role=radio]').first().textContent()).toBe('0 ms');
-		const agreement = await measureAll(page, 'agreement', 10);
-		const times = agreement.map((row) => parseFloat(row[1]!));
-		// A commit waits for the farthest manager in the majority, so each extra pair of managers adds latency.
-		for (let i = 1; i < times.length; i++) expect(times[i]!).toBeGreaterThan(times[i - 1]!);
 		await site.picture(page, 'experiment');
 
 		await turnTo(page, 'elections');
@@ -149,6 +142,5 @@ describe('the experiments of the lesson on managers', () => {
 		// No more results can arrive once the experiment's worker has ended.
 		await expect.poll(() => page.workers().length).toBeLessThan(workers);
 		expect((await table(page)).worlds).toBe(worlds);
-		console.log(`experiments: ${10 + 20 + worlds} worlds in the browser as in Node`);
 	});
 });

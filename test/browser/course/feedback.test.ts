@@ -1,4 +1,3 @@
-// @module-tag full
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +11,7 @@ import { withRepository } from '../../../src/site/repository.ts';
 import { writeSite } from '../../../src/site/write-site.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { useSite } from '../support/site.ts';
+import { chooseLanguage } from '../support/workspace.ts';
 
 const url = 'https://github.com/ada/lab';
 const STEP = '#/lesson/first-swarm/back';
@@ -25,7 +25,7 @@ const site = useSite(() => {
 	return folder;
 }).withoutMotion();
 
-it("reports a step without the learner's password, and saves a recording that can be replayed", async () => {
+it("reports a step without the learner's password, saves a recording that replays, and links to the step's line", async () => {
 	const page = await site.open(STEP);
 	await page.getByRole('button', { name: en.predict.skip, exact: true }).click();
 	await page.evaluate(() => window.swarmlab.run('docker service create -d --name db -e PASS=Tr0ub4dor redis'));
@@ -45,10 +45,11 @@ it("reports a step without the learner's password, and saves a recording that ca
 	const script = join(folder, 'script.txt');
 	writeFileSync(script, 'mgr1$ docker service ls\n');
 	expect((await swarmlab('exec', '--from', recording, script)).stdout).toMatch(/ db +replicated/);
-});
 
-it("links to the step's line, in the language that's being read", async () => {
-	const page = await site.open(STEP, { locale: 'zh-CN' });
+	// The link leads to the file in the language that's being read.
+	await page.keyboard.press('Escape');
+	await chooseLanguage(page, 'zh-CN');
+	await page.waitForSelector('#lesson article[lang=zh-CN]');
 	await page.getByRole('button', { name: zh.step.stuck.title }).click();
 	const file = 'lessons/first-swarm/zh-CN.md';
 	const line =

@@ -65,7 +65,7 @@ it('works with the keyboard, keeps the previous result, and says when the goal i
 	await site.picture(page, 'figure/lesson');
 });
 
-it('autoplays once and only while visible, without announcements or height changes', { tags: 'full' }, async () => {
+it('autoplays once and only while visible, without announcements or height changes', async () => {
 	const { page, figure } = await open('health', { reducedMotion: 'no-preference' });
 	const heights = await figure.evaluateHandle((element: HTMLElement) => {
 		const seen = new Set<number>();
@@ -94,7 +94,7 @@ it('autoplays once and only while visible, without announcements or height chang
 	expect(await figure.locator('.previous').count()).toBe(0);
 });
 
-it('follows a slider and a button in quick succession, on a phone', { tags: 'full' }, async () => {
+it('follows a slider and a button in quick succession, on a phone', async () => {
 	const { page, figure } = await open('spreading', {
 		locale: 'zh-CN',
 		colorScheme: 'dark',
@@ -110,7 +110,7 @@ it('follows a slider and a button in quick succession, on a phone', { tags: 'ful
 	await site.picture(page, 'figure/phone');
 });
 
-it('continues a paused moment in the sandbox, with the commands that led there', { tags: 'full' }, async () => {
+it('continues a paused moment in the sandbox, with the commands that led there', async () => {
 	const { page, figure } = await open('health');
 	// Click from inside the page, because the update could finish during a few slow round trips to Playwright.
 	await button(figure, en.open).evaluate((opener: HTMLElement) => {
@@ -137,7 +137,7 @@ it('continues a paused moment in the sandbox, with the commands that led there',
 	await site.picture(sandbox, 'figure/sandbox');
 });
 
-it('can be saved, embedded and printed without having been played', { tags: 'full' }, async () => {
+it('can be saved, embedded and printed without having been played', async () => {
 	const { page, figure } = await open('spreading');
 	const choose = async (name: string): Promise<void> => {
 		await button(figure, en.share).click();
@@ -156,7 +156,7 @@ it('can be saved, embedded and printed without having been played', { tags: 'ful
 	await site.picture(page, 'figure/paper');
 });
 
-it("shows an error if its worker can't start, and can be retried", { tags: 'full' }, async () => {
+it("shows an error if its worker can't start, and can be retried", async () => {
 	const { page, figure } = await open('end');
 	await page.evaluate(() => {
 		const Real = Worker;
@@ -171,8 +171,10 @@ it("shows an error if its worker can't start, and can be retried", { tags: 'full
 	expect(await text(figure, '.failure')).toContain(en.failed);
 	await page.evaluate(() => dispatchEvent(new Event('mended')));
 	await button(figure, en.retry).click();
+	await reaches(figure, 'playing');
+	await figure.getByRole('slider').press('End');
 	await reaches(figure, 'ended');
-	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 0 }));
+	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 3 }));
 });
 
 it("appears in the lesson's static page without JavaScript", async () => {
@@ -187,17 +189,13 @@ it("appears in the lesson's static page without JavaScript", async () => {
 it.each([
 	{ locale: 'en-US', viewport: { width: 1440, height: 900 } },
 	{ locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true }
-])(
-	'keeps its position and size in the static page when the scripts load: $locale',
-	{ tags: 'full' },
-	async (options) => {
-		const page = await site.browser.newPage({ ...options, reducedMotion: 'reduce' });
-		const { promise: held, resolve: release } = Promise.withResolvers<void>();
-		await page.route('**/lessons/**/*.json', (route) => held.then(() => route.continue()));
-		await page.goto(`${site.origin}/with-figures.html`, { waitUntil: 'domcontentloaded' });
-		const before = await page.locator('.first').getByRole('figure').boundingBox();
-		await site.picture(page, `figure/early-${options.locale}`);
-		release();
-		expect(await page.locator('#lesson figure').boundingBox()).toEqual(before);
-	}
-);
+])('keeps its position and size in the static page when the scripts load: $locale', async (options) => {
+	const page = await site.browser.newPage({ ...options, reducedMotion: 'reduce' });
+	const { promise: held, resolve: release } = Promise.withResolvers<void>();
+	await page.route('**/lessons/**/*.json', (route) => held.then(() => route.continue()));
+	await page.goto(`${site.origin}/with-figures.html`, { waitUntil: 'domcontentloaded' });
+	const before = await page.locator('.first').getByRole('figure').boundingBox();
+	await site.picture(page, `figure/early-${options.locale}`);
+	release();
+	expect(await page.locator('#lesson figure').boundingBox()).toEqual(before);
+});

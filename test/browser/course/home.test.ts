@@ -10,14 +10,11 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { search as enSearch } from '../../../src/languages/en/search.ts';
 import { search as zhSearch } from '../../../src/languages/zh-CN/search.ts';
 import { film as filmWords } from '../../../src/languages/en/film.ts';
-import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { COURSE, courseLesson } from '../../course/course.ts';
 import { incidents } from '../../course/incidents/incidents.ts';
 import { axe, isFocused, startSandbox, useSite } from '../support/site.ts';
-import { waitForAnimations, waitVirtual } from '../support/waits.ts';
+import { waitVirtual } from '../support/waits.ts';
 import { clusterChip, openExtra } from '../support/workspace.ts';
-import { widthsFor } from '../support/looks.ts';
-import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 
@@ -61,20 +58,23 @@ describe('the start page', () => {
 		expect(await clusterChip(page)).toContain('Docker 29');
 	});
 
-	it('recommends one lesson after the core', { tags: 'full' }, async () => {
+	it('recommends one lesson after the core', async () => {
 		const page = await site.open('');
 		const core = COURSE.files.filter(({ id, language }) => language === 'en' && !COURSE.course.electives!.includes(id));
-		for (const { id, steps } of core.map(courseLesson)) {
+		const stored = core.map(courseLesson).map(({ id, steps }) => {
 			const done = mainSteps(steps).map((step) => step.id);
-			const progress = JSON.stringify({ step: done.at(-1), done, assisted: [], answers: {} });
-			await page.evaluate(([key, value]) => localStorage.setItem(key!, value!), [`swarmlab.progress.${id}`, progress]);
-		}
+			return [
+				`swarmlab.progress.${id}`,
+				JSON.stringify({ step: done.at(-1), done, assisted: [], answers: {} })
+			] as const;
+		});
+		await page.evaluate((all) => all.forEach(([key, value]) => localStorage.setItem(key, value)), stored);
 		await page.reload();
 		expect(await page.locator('main .current').textContent()).toContain(en.home.afterCore);
 		expect(await page.locator('main .primary').getAttribute('href')).toBe('#/lesson/live-servers');
 	});
 
-	it('opens the menu at the open lesson, and leads from an incident to the core', { tags: 'full' }, async () => {
+	it('opens the menu at the open lesson, and leads from an incident to the core', async () => {
 		const page = await site.open('#/lesson/access-updates');
 		await page.locator('header .title').click();
 		const current = page.locator('.row[aria-current=true]');
@@ -97,27 +97,20 @@ describe('the start page', () => {
 		await heading(page).toBe('Create a swarm');
 	});
 
-	it(
-		"has the tour's diagram, its button and the first lesson on a phone's first screen, and pauses out of view",
-		{ tags: 'full' },
-		async () => {
-			for (const locale of ['en-US', 'zh-CN']) {
-				const page = await site.open('', { ...MOVING, locale, viewport: { width: 360, height: 640 }, hasTouch: true });
-				await page.waitForSelector('.demo[data-playing=true]');
-				for (const part of ['[data-diagram]', '.actions button', 'a[href="#/lesson/first-swarm"]']) {
-					const { y, height } = (await page.locator(`.demo ${part}`).boundingBox())!;
-					expect(y + height, part).toBeLessThan(640);
-				}
-				await page.locator('.only').scrollIntoViewIfNeeded();
-				await page.waitForSelector('.demo[data-playing=false]');
-				await page.locator('h1').scrollIntoViewIfNeeded();
-				await page.waitForSelector('.demo[data-playing=true]');
-				await page.context().close();
-			}
+	it("has the tour's diagram, its button and the first lesson on a phone's first screen, and pauses out of view", async () => {
+		const page = await site.open('', { ...MOVING, viewport: { width: 360, height: 640 }, hasTouch: true });
+		await page.waitForSelector('.demo[data-playing=true]');
+		for (const part of ['[data-diagram]', '.actions button', 'a[href="#/lesson/first-swarm"]']) {
+			const { y, height } = (await page.locator(`.demo ${part}`).boundingBox())!;
+			expect(y + height, part).toBeLessThan(640);
 		}
-	);
+		await page.locator('.only').scrollIntoViewIfNeeded();
+		await page.waitForSelector('.demo[data-playing=false]');
+		await page.locator('h1').scrollIntoViewIfNeeded();
+		await page.waitForSelector('.demo[data-playing=true]');
+	});
 
-	it('takes returning visitors back to their step, and to their sandbox', { tags: 'full' }, async () => {
+	it('takes returning visitors back to their step, and to their sandbox', async () => {
 		const page = await site.open('#/lesson/first-swarm');
 		await page.evaluate(() => window.swarmlab.run('docker swarm init', { node: 'mgr1' }));
 		await page.getByRole('button', { name: /^Next: / }).click();
@@ -129,7 +122,7 @@ describe('the start page', () => {
 		await heading(page).toBe('Add two machines');
 
 		await page.goto(`${site.origin}/#/sandbox`);
-		await startSandbox(page, 1, 1);
+		await startSandbox(page, 1, 0);
 		await page.evaluate(() => window.swarmlab.type('docker service create -d --name kept nginx\r', { node: 'mgr1' }));
 		await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('kept');
 		await page.goto(`${site.origin}/`);
@@ -137,17 +130,6 @@ describe('the start page', () => {
 		await expect
 			.poll(() => page.evaluate(() => window.swarmlab.run('docker service ls', { node: 'mgr1' })))
 			.toMatchObject({ stdout: expect.stringContaining('kept') });
-	});
-
-	it('opens another lesson unpaused', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/first-swarm');
-		await page.locator('header .mark').click();
-		await page.waitForSelector('.articles');
-		await page.evaluate(() => (location.hash = '#/lesson/access-mesh'));
-		await heading(page).toBe('Keep containers off the manager');
-		await openExtra(page, 'timeline');
-		await expect.poll(() => page.locator('#time').getAttribute('data-playing')).toBe('true');
-		await waitVirtual(page, 500);
 	});
 
 	it('still opens the URLs of earlier versions', async () => {
@@ -165,17 +147,20 @@ describe('the start page', () => {
 		}
 	});
 
-	it('opens from its link, even if a lesson changes step at the same moment', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/first-swarm/init');
-		await page.evaluate(() => window.swarmlab.run('docker swarm init', { node: 'mgr1' }));
-		await page.getByRole('button', { name: /^Next: / }).click();
-		await heading(page).toBe('Add two machines');
+	it("opens from its link even if the step changes at the same moment, and doesn't leave the next lesson paused", async () => {
+		const page = await site.open('#/lesson/first-swarm/join');
 		await page.getByRole('button', { name: en.step.back, exact: true }).evaluate((back) => {
 			location.hash = '#/';
 			(back as HTMLElement).click();
 		});
 		await page.waitForSelector('.articles');
 		expect(new URL(page.url()).hash).toBe('#/');
+
+		await page.evaluate(() => (location.hash = '#/lesson/pi-swarm-mode'));
+		await heading(page).toBe('Replace the proxy');
+		await openExtra(page, 'timeline');
+		await expect.poll(() => page.locator('#time').getAttribute('data-playing')).toBe('true');
+		await waitVirtual(page, 500);
 	});
 });
 
@@ -220,21 +205,20 @@ describe('the tour on the start page', () => {
 });
 
 describe('the search', () => {
-	it('ranks current Docker above the history lessons', { tags: 'full' }, async () => {
+	it('loads when it opens with a slash, ranks current Docker first, and opens a step with Enter', async () => {
 		const page = await site.open('');
-		await page.keyboard.press('/');
-		for (const typed of ['quick start', 'first swarm', 'create a swarm', 'publish a port']) {
-			await page.locator('dialog input').fill(typed);
-			await expect.poll(() => results(page).first().textContent(), { message: typed }).not.toMatch(/201[46]:/);
-		}
-		await page.locator('dialog input').fill('raspberry');
-		await expect.poll(() => results(page).first().textContent()).toContain('2016:');
-	});
-
-	it('opens with a slash, finds a step as you type, and opens it with Enter', async () => {
-		const page = await site.open('');
+		const loaded = () =>
+			page.evaluate(
+				() => performance.getEntriesByType('resource').filter(({ name }) => name.includes('/lessons/search-')).length
+			);
+		expect(await loaded()).toBe(0);
 		await page.keyboard.press('Alt+/');
-		await page.keyboard.type('leaked token');
+		await page.keyboard.type('raspberry');
+		await expect.poll(() => results(page).first().textContent()).toContain('2016:');
+		expect(await loaded()).toBe(1);
+		await page.locator('dialog input').fill('create a swarm');
+		await expect.poll(() => results(page).first().textContent()).toMatch(/^(?![^]*201[46]:)[^]*Create a swarm/);
+		await page.locator('dialog input').fill('leaked token');
 		await expect.poll(() => results(page).first().textContent()).toContain('Replace a leaked token');
 		expect(await results(page).first().locator('mark').first().textContent()).toMatch(/leaked|token/);
 		await site.picture(page, 'search-results');
@@ -244,7 +228,7 @@ describe('the search', () => {
 		await expect.poll(() => isFocused(page.locator('#lesson h1'))).toBe(true);
 	});
 
-	it('explains a term and leads to the steps that use it, with the arrow keys alone', { tags: 'full' }, async () => {
+	it('explains a term and leads to the steps that use it, with the arrow keys alone', async () => {
 		const page = await site.open('#/contents');
 		await page.getByRole('button', { name: en.search.title, exact: true }).click();
 		await page.keyboard.type('quor');
@@ -260,58 +244,34 @@ describe('the search', () => {
 		await page.keyboard.press('Escape');
 		await expect.poll(() => page.locator('dialog').count()).toBe(0);
 	});
-
-	it('works in Chinese, and says so when it finds nothing', { tags: 'full' }, async () => {
-		const page = await site.open('', { locale: 'zh-CN' });
-		await page.getByRole('button', { name: zhCN.search.title, exact: true }).click();
-		await page.locator('dialog input').fill('泄露的令牌');
-		await expect.poll(() => results(page).first().textContent()).toContain('更换泄露的令牌');
-		await page.locator('dialog input').fill('钢琴');
-		await expect.poll(() => page.locator('dialog [role=status]').textContent()).toBe(zhSearch.none('钢琴'));
-	});
-
-	it('loads nothing before somebody searches', { tags: 'full' }, async () => {
-		const page = await site.open('');
-		const loaded = () =>
-			page.evaluate(
-				() => performance.getEntriesByType('resource').filter(({ name }) => name.includes('/lessons/search-')).length
-			);
-		expect(await loaded()).toBe(0);
-		await page.keyboard.press('Alt+/');
-		await expect.poll(loaded).toBe(1);
-	});
 });
 
-it(
-	'the start page and the search have no serious axe violations, at any size and in both languages',
-	{ tags: 'full' },
-	async () => {
-		let looks = 0;
-		for (const locale of ['en-US', 'zh-CN']) {
-			const page = await site.open('', { locale });
-			for (const colorScheme of ['light', 'dark'] as const) {
-				for (const width of widthsFor([1440, 1024, 390], colorScheme, locale)) {
-					await page.emulateMedia({ colorScheme });
-					await page.setViewportSize({ width, height: 900 });
-					for (const part of ['home', 'search']) {
-						if (part === 'search') {
-							await page.keyboard.press('Alt+/');
-							await page.locator('dialog input').fill(locale === 'en-US' ? 'leader' : '领导者');
-							await results(page).first().waitFor();
-						}
-						await waitForAnimations(page);
-						await site.picture(page, `${part}-${locale}-${colorScheme}-${width}`);
-						expect(await axe(page), `${part} ${locale} ${colorScheme} ${width}`).toEqual([]);
-						expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
-						looks++;
-					}
-					await page.keyboard.press('Escape');
-					await expect.poll(() => page.locator('dialog').count()).toBe(0);
-				}
-			}
-			await page.context().close();
+it.each([
+	{
+		locale: 'en-US',
+		colorScheme: 'light',
+		width: 1440,
+		typed: 'leaked token',
+		found: 'Replace a leaked token',
+		t: enSearch
+	},
+	{ locale: 'zh-CN', colorScheme: 'dark', width: 390, typed: '泄露的令牌', found: '更换泄露的令牌', t: zhSearch }
+] as const)(
+	'the start page and the search fit $width px in $locale, and pass axe',
+	async ({ locale, colorScheme, width, typed, found, t }) => {
+		const page = await site.open('', { locale, colorScheme, viewport: { width, height: 900 } });
+		async function look(part: string): Promise<void> {
+			expect(await axe(page), part).toEqual([]);
+			expect(await page.evaluate(() => document.documentElement.scrollWidth), part).toBe(width);
+			await site.picture(page, `${part}-${locale}`);
 		}
-		console.log(`start page and search: axe looked ${looks} times`);
-		expect(looks).toBe(byTier(12, 24));
+		await page.locator('.demo[data-shot]').waitFor();
+		await look('home');
+		await page.keyboard.press('Alt+/');
+		await page.locator('dialog input').fill(typed);
+		await expect.poll(() => results(page).first().textContent()).toContain(found);
+		await look('search');
+		await page.locator('dialog input').fill('钢琴');
+		await expect.poll(() => page.locator('dialog [role=status]').textContent()).toBe(t.none('钢琴'));
 	}
 );

@@ -70,77 +70,65 @@ describe('an incident', () => {
 		await site.picture(page, 'incident/debrief');
 	});
 
-	it(
-		'says that the cluster is still catching up, tests later fixes, and keeps its remarks after a reload',
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/lesson/incident-search-keeps-dying/1');
-			await isReady(page);
-			await page.locator('.visitors [data-menu=visit]').first().waitFor();
-			expect(await page.locator('button[data-menu=visit]').count()).toBe(0);
-			const stack = "$(docker stack ls --format '{{.Name}}')";
-			await run(
-				page,
-				`cd /srv/${stack}; sed -i s/768M/64G/ *.yaml; docker stack deploy -c *.yaml ${stack}`,
-				'Updating'
-			);
-			await run(page, 'echo do""ne', 'done');
-			await press(page, en.fixed);
-			await page.getByText(en.recovering).waitFor();
-			await page.locator('#goals').getByText(en.remarks(1)).waitFor();
-			expect(await page.locator('#lesson').innerText()).not.toContain('protects nothing');
-			await press(page, en.diagnosis.skip);
-			const remark = page.locator('#goals #remarks', { hasText: 'that limit protects nothing' });
-			const noRemarks = page.locator('#remarks', { hasNotText: /\S/ });
-			await remark.waitFor();
-			await site.picture(page, 'incident/remark');
-			await run(
-				page,
-				`clear; sed -i s/64G/1280M/ *.yaml; docker stack deploy -c *.yaml ${stack}; echo bet""ter`,
-				'better'
-			);
-			await press(page, en.testAgain);
-			await noRemarks.waitFor({ state: 'attached' });
-			await run(page, `docker stack rm ${stack}; echo wor""se`, 'worse');
-			await press(page, en.testAgain);
-			await page.getByText(en.stillSolved).waitFor();
-			await page.reload();
-			await noRemarks.waitFor({ state: 'attached' });
-			expect(JSON.parse(await progressOf(page))).toMatchObject({ done: ['incident'], assisted: [] });
-			await press(page, en.another);
-			await page.getByText(/^Variant \d*[02468]$/).waitFor();
-		}
-	);
+	it('says that the cluster is still catching up, tests later fixes, and keeps its remarks after a reload', async () => {
+		const page = await site.open('#/lesson/incident-search-keeps-dying/1');
+		await isReady(page);
+		await page.locator('.visitors [data-menu=visit]').first().waitFor();
+		expect(await page.locator('button[data-menu=visit]').count()).toBe(0);
+		const stack = "$(docker stack ls --format '{{.Name}}')";
+		await run(page, `cd /srv/${stack}; sed -i s/768M/64G/ *.yaml; docker stack deploy -c *.yaml ${stack}`, 'Updating');
+		await run(page, 'echo do""ne', 'done');
+		await press(page, en.fixed);
+		await page.getByText(en.recovering).waitFor();
+		await page.locator('#goals').getByText(en.remarks(1)).waitFor();
+		expect(await page.locator('#lesson').innerText()).not.toContain('protects nothing');
+		await press(page, en.diagnosis.skip);
+		const remark = page.locator('#goals #remarks', { hasText: 'that limit protects nothing' });
+		const noRemarks = page.locator('#remarks', { hasNotText: /\S/ });
+		await remark.waitFor();
+		await site.picture(page, 'incident/remark');
+		await run(
+			page,
+			`clear; sed -i s/64G/1280M/ *.yaml; docker stack deploy -c *.yaml ${stack}; echo bet""ter`,
+			'better'
+		);
+		await press(page, en.testAgain);
+		await noRemarks.waitFor({ state: 'attached' });
+		await run(page, `docker stack rm ${stack}; echo wor""se`, 'worse');
+		await press(page, en.testAgain);
+		await page.getByText(en.stillSolved).waitFor();
+		await page.reload();
+		await noRemarks.waitFor({ state: 'attached' });
+		expect(JSON.parse(await progressOf(page))).toMatchObject({ done: ['incident'], assisted: [] });
+		await press(page, en.another);
+		await page.getByText(/^Variant \d*[02468]$/).waitFor();
+	});
 
-	it(
-		"only shows Docker's error and the faulty setting in the diagram during the debrief",
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/lesson/incident-dark-screens');
-			await isReady(page);
-			await page.waitForSelector('#diagram [data-mark]');
-			const diagram = (): Promise<string> => page.locator('#diagram').innerHTML();
-			expect(await diagram()).not.toMatch(/does not exist|<mark/);
-			await press(page, enPage.step.stuck.title);
-			await page.getByRole('menuitem', { name: en.giveUp }).click();
-			await page.locator('#diagnosis').waitFor();
-			expect(await diagram()).not.toMatch(/does not exist|<mark/);
-			expect(await page.locator('#lesson').innerText()).not.toContain('docker service ps');
-			await press(page, 'The workers lacked the image with the web server');
-			await page.getByText(en.diagnosis.other('The workers lacked the image with the web server')).waitFor();
-			await page.locator('#diagram samp', { hasText: 'bind source path does not exist' }).waitFor();
-			await page.locator('#diagram svg', { hasText: '/pages:/usr/share/nginx/html' }).first().waitFor();
-			await page.locator('#clues circle').nth(1).waitFor();
-			expect(await page.locator('#clues svg text').allTextContents()).toEqual(
-				await page.locator('#clues li i').allTextContents()
-			);
-			await site.picture(page, 'incident/error');
-			await run(page, 'docker service rm $(docker service ls -q); echo do""ne', 'done');
-			await expect.poll(diagram).not.toContain('does not exist');
-		}
-	);
+	it("only shows Docker's error and the faulty setting in the diagram during the debrief", async () => {
+		const page = await site.open('#/lesson/incident-dark-screens');
+		await isReady(page);
+		await page.waitForSelector('#diagram [data-mark]');
+		const diagram = (): Promise<string> => page.locator('#diagram').innerHTML();
+		expect(await diagram()).not.toMatch(/does not exist|<mark/);
+		await press(page, enPage.step.stuck.title);
+		await page.getByRole('menuitem', { name: en.giveUp }).click();
+		await page.locator('#diagnosis').waitFor();
+		expect(await diagram()).not.toMatch(/does not exist|<mark/);
+		expect(await page.locator('#lesson').innerText()).not.toContain('docker service ps');
+		await press(page, 'The workers lacked the image with the web server');
+		await page.getByText(en.diagnosis.other('The workers lacked the image with the web server')).waitFor();
+		await page.locator('#diagram samp', { hasText: 'bind source path does not exist' }).waitFor();
+		await page.locator('#diagram svg', { hasText: '/pages:/usr/share/nginx/html' }).first().waitFor();
+		await page.locator('#clues circle').nth(1).waitFor();
+		expect(await page.locator('#clues svg text').allTextContents()).toEqual(
+			await page.locator('#clues li i').allTextContents()
+		);
+		await site.picture(page, 'incident/error');
+		await run(page, 'docker service rm $(docker service ls -q); echo do""ne', 'done');
+		await expect.poll(diagram).not.toContain('does not exist');
+	});
 
-	it('hides its title until the learner gives up, and offers another variant', { tags: 'full' }, async () => {
+	it('hides its title until the learner gives up, and offers another variant', async () => {
 		const page = await site.open('#/contents/on-call');
 		await press(page, en.surpriseMe);
 		await isReady(page);

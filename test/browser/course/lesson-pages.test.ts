@@ -53,7 +53,7 @@ it('shows the static text until the app takes over, and keeps the scroll positio
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe(title);
 });
 
-it('lays out the first step before it runs its scripts', { tags: 'full' }, async () => {
+it('lays out the first step before it runs its scripts', async () => {
 	const page = await site.browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	const scripts: string[] = [];

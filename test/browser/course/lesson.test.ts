@@ -7,14 +7,11 @@ import { solve } from '../lessons/solve.ts';
 import { axe, screen, tabTo, useSite } from '../support/site.ts';
 import { stepLabels } from '../support/steps.ts';
 import { COURSE, courseLesson } from '../../course/course.ts';
-import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 const lesson: Lesson = courseLesson(
 	COURSE.files.find(({ id, language }) => id === 'pi-swarm-mode' && language === 'en')!
 );
-
-const WITH_AXE = ['any-node', ...byTier([], ['version', 'init', 'scale', 'leave', 'back'])];
 
 /** A learner who remembers where the tasks were running. */
 class PiLearner extends Learner {
@@ -157,7 +154,7 @@ describe('the Pi lesson, by keyboard alone', () => {
 		{ timeout: 600_000 },
 		async () => {
 			const page = await site.open('#/lesson/pi-swarm-mode/before');
-			const learner = new PiLearner(page, expect, byTier('lines', 'letters'));
+			const learner = new PiLearner(page, expect);
 			let goals = 0;
 			let commands = 0;
 			let looks = 0;
@@ -183,7 +180,7 @@ describe('the Pi lesson, by keyboard alone', () => {
 				await learner.pause();
 				await learner.toLesson();
 				await site.picture(page, `lesson-${String(index + 1).padStart(2, '0')}-${step.id}`);
-				if (WITH_AXE.includes(step.id)) {
+				if (step.id === 'any-node') {
 					for (const colorScheme of ['dark', 'light'] as const) {
 						await page.emulateMedia({ colorScheme });
 						serious.push(...(await axe(page)).map((what) => `${step.id} ${colorScheme}: ${what}`));

@@ -42,7 +42,7 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	expect(await axe(page)).toEqual([]);
 });
 
-it('a command that ran too early has no check mark while the step asks for it', { tags: 'full' }, async () => {
+it('a command that ran too early has no check mark while the step asks for it', async () => {
 	const page = await site.open('#/lesson/quick-start-services/create');
 	await page.locator('#lesson').getByRole('button', { name: en.predict.skip, exact: true }).click();
 	const cards = page.locator('#lesson .command');
@@ -59,7 +59,7 @@ it('a command that ran too early has no check mark while the step asks for it', 
 	expect(await cards.filter({ hasText: 'docker service ls' }).locator('.check').count()).toBe(0);
 });
 
-it("on a phone, a new question doesn't scroll past a command that comes before it", { tags: 'full' }, async () => {
+it("on a phone, a new question doesn't scroll past a command that comes before it", async () => {
 	const page = await site.open('#/lesson/quick-start-pitfalls/module', PHONE);
 	const cards = page.locator('#lesson .command');
 	for (const card of [cards.nth(0), cards.nth(1)]) {

@@ -6,6 +6,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { stepFiles } from '../../../src/languages/en/step-files.ts';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
+import { openShortened } from './shortened-lesson.ts';
 
 const site = useSite().withoutMotion();
 
@@ -30,7 +31,7 @@ async function whenStuck(page: Page, name: string): Promise<void> {
 }
 
 it("keeps the learner's file when they go back, and a copy of it when they restart the step", async () => {
-	const page = await site.open('#/lesson/ship-finale/write');
+	const page = await openShortened(site, 'ship-finale', ['images', 'write']);
 	const file = 'services: { web: { image: "127.0.0.1:5000/tasting:v1", ports: ["8080:3000"] }, db: { image: redis } }';
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await run(page, `echo '${file}' > compose.yaml`);
@@ -79,7 +80,7 @@ it("keeps the learner's file when they go back, and a copy of it when they resta
 	expect(await run(page, 'cat compose.yaml')).toBe(`${file}\n`);
 });
 
-it("keeps a copy of the learner's file when our solution replaces it", { tags: 'full' }, async () => {
+it("keeps a copy of the learner's file when our solution replaces it", async () => {
 	const page = await site.open('#/lesson/ship-finale/write');
 	await run(page, "echo 'services: nonsense' > compose.yaml");
 	await whenStuck(page, en.step.nextAnyway);

@@ -5,9 +5,9 @@ import { useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
 
-it('Next passes over side trips, which stay one click away', { tags: 'full' }, async () => {
+it('Next passes over side trips, which stay one click away', async () => {
 	const page = await site.open('#/lesson/ship-database/separate');
-	const heading = () => expect.poll(() => page.locator('#lesson h1').textContent(), { timeout: 30_000 });
+	const heading = () => expect.poll(() => page.locator('#lesson h1').textContent());
 	await page.getByText(words.step.of(4, 5)).waitFor();
 	await page.locator('#lesson .stuck').click();
 	await page.getByRole('menuitem', { name: /^Skip/ }).click();

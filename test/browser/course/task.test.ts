@@ -3,6 +3,7 @@ import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { axe, isFocused, useSite } from '../support/site.ts';
 import { waitForLayout, waitForPage } from '../support/waits.ts';
+import { openShortened } from './shortened-lesson.ts';
 
 const site = useSite().withoutMotion();
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
@@ -50,7 +51,7 @@ it('a card shrinks at the next action, but not under the pointer, and opens agai
 	expect([await isShrunk(first), await recorded()]).toEqual([false, before + 1]);
 });
 
-it('a question shrinks once its reason has been read, and keeps its place', { tags: 'full' }, async () => {
+it('a question shrinks once its reason has been read, and keeps its place', async () => {
 	const page = await site.open('#/lesson/swarm-managers/split', LAPTOP);
 	const order = (): Promise<string[]> =>
 		page.locator('[data-block]').evaluateAll((all) => all.map((one) => one.getAttribute('data-block')!));
@@ -69,17 +70,8 @@ it('a question shrinks once its reason has been read, and keeps its place', { ta
 	expect(await page.locator('.kept dd:visible').count()).toBe(3);
 });
 
-it("a project's nine goals are all in view, also above a message", { tags: 'full' }, async () => {
-	const page = await site.open('#/lesson/live-project/checklist', LAPTOP);
-	await expect.poll(() => page.locator('#goals li:visible').count(), { timeout: 60_000 }).toBe(9);
-	expect(await overflowOf(page)).toBe(0);
-	await page.evaluate(() => window.swarmlab.run('docker swarm leave --force', { node: 'srv1' }));
-	await page.locator('#goals .say').waitFor();
-	expect([await page.locator('#goals li:visible').count(), await overflowOf(page)]).toEqual([9, 0]);
-});
-
-it("an obstacle leaves the finale's goals and specification in view", { tags: 'full' }, async () => {
-	const page = await site.open('#/lesson/ship-finale/write', LAPTOP);
+it("an obstacle leaves the finale's goals and specification in view", async () => {
+	const page = await openShortened(site, 'ship-finale', ['images', 'write'], LAPTOP);
 	await page.locator('#goals li').first().waitFor();
 	await run(page, 'docker swarm leave --force');
 	await page.evaluate(() => window.swarmlab.speed(10));

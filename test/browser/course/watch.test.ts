@@ -95,7 +95,7 @@ it("window.swarmlab reads the film's cluster, and a command takes over where the
 	await heading(page).toBe('Run six copies');
 });
 
-it("doesn't start for an incident or a challenge, even by address", { tags: 'full' }, async () => {
+it("doesn't start for an incident or a challenge, even by address", async () => {
 	const page = await site.open('#/lesson/first-swarm/_watch.back');
 	await heading(page).toBe('Use the machine again');
 	expect(await page.locator('[data-watch], footer .watch').count()).toBe(0);

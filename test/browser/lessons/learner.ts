@@ -36,9 +36,7 @@ export class Learner {
 	constructor(
 		readonly page: Page,
 		/** The `expect` from the test's context, which concurrent tests have to use. */
-		protected readonly expect: ExpectStatic,
-		/** Whether to press single keys or insert whole lines. */
-		private readonly types: 'letters' | 'lines' = 'lines'
+		protected readonly expect: ExpectStatic
 	) {}
 
 	/** Focuses the lesson pane with Alt+L. */
@@ -98,15 +96,10 @@ export class Learner {
 		await this.page.waitForFunction(() => document.activeElement?.closest('.xterm') != null);
 	}
 
-	async type(text: string): Promise<void> {
-		if (this.types === 'letters') await this.page.keyboard.type(text);
-		else await this.page.keyboard.insertText(text);
-	}
-
 	/** Runs a command in a machine's terminal, types `lines` as its input, and waits for it to exit. */
 	async command(node: string, line: string, lines: readonly string[] = []): Promise<void> {
 		await this.toTerminal(node);
-		await this.type(line);
+		await this.page.keyboard.insertText(line);
 		await this.expect
 			.poll(() => screen(this.page, node), { interval: 20 })
 			.not.toMatch(new RegExp(`root@${node} \\$$`));
@@ -114,7 +107,7 @@ export class Learner {
 			await this.toTerminal(node);
 			const control = /^\^(.)$/.exec(answer)?.[1];
 			if (control !== undefined) await this.page.keyboard.press(`Control+${control}`);
-			else await this.type(answer);
+			else await this.page.keyboard.insertText(answer);
 			// telnet is line-buffered, so even its escape character needs Enter.
 			if (control === undefined || control === ']') await this.page.keyboard.press('Enter');
 		});

@@ -35,13 +35,13 @@ const IN_CHINESE = new Set([
 	'classic-swarm-later'
 ]);
 
-const plays: Lesson[] = files
-	.filter(({ id }) => only?.includes(id) ?? true)
+const playable: Lesson[] = files
 	.filter((file) => {
 		if (language !== undefined) return file.language === language;
 		return file.id === IN_BOTH || (file.language === 'zh-CN') === IN_CHINESE.has(file.id);
 	})
 	.map(courseLesson);
+const plays = playable.filter(({ id }) => chosen.includes(id));
 const { words, lessons: claims } = loadYaml(readFileSync(join(import.meta.dirname, 'claims.yaml'), 'utf8')) as Claims;
 const counts = {
 	lessons: 0,
@@ -63,14 +63,12 @@ describe.concurrent('every lesson can be played to its end by keyboard', () => {
 
 describe('the list of played lessons', () => {
 	it('is complete, and the claims only refer to existing steps', () => {
-		if (!only) expect(new Set(plays.map(({ id }) => id))).toEqual(new Set(ids));
-		const steps = new Map(plays.map(({ id, steps }) => [id, steps.map((step) => step.id)]));
+		expect(new Set(playable.map(({ id }) => id))).toEqual(new Set(ids));
+		const steps = new Map(playable.map(({ id, steps }) => [id, steps.map((step) => step.id)]));
 		const lost = Object.entries(claims).flatMap(([lesson, of]) =>
-			steps.has(lesson) || !only
-				? Object.keys(of)
-						.filter((step) => !steps.get(lesson)?.includes(step))
-						.map((step) => `${lesson}#${step}`)
-				: []
+			Object.keys(of)
+				.filter((step) => !steps.get(lesson)?.includes(step))
+				.map((step) => `${lesson}#${step}`)
 		);
 		expect(lost).toEqual([]);
 	});
