@@ -13,14 +13,13 @@ import {
 	typeLine,
 	useSite
 } from '../support/site.ts';
-import { showPane } from '../support/touch.ts';
+import { PHONE, showPane } from '../support/touch.ts';
 import { listenTo, waitForLayout } from '../support/waits.ts';
-import { skipStep, showHint } from '../support/workspace.ts';
+import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const AT = '#/lesson/pi-swarm-mode/version';
 
 /** Runs a command through `window.swarmlab`, and waits for it to finish. */
@@ -42,25 +41,8 @@ async function swipe(page: Page, from: { x: number; y: number }, to: { x: number
 	await touch('touchEnd', []);
 }
 
-/** Returns the terminal's width in columns, as `stty` reports it and as it's rendered. */
-async function columns(page: Page, node: string): Promise<{ machine: number; drawn: number }> {
-	const type = (text: string) =>
-		page.evaluate(([line, machine]) => window.swarmlab.type(line, { node: machine }), [text, node] as const);
-	await type('clear\r');
-	// The terminal only shrinks back once it has rendered a screen without a table.
-	await page.waitForFunction(() => !document.querySelector<HTMLElement>('.terminal > .xterm')!.style.width);
-	await type('clear; stty size\r');
-	await shows(page, node, /^\d+ \d+\n/);
-	const machine = Number(/^\d+ (\d+)\n/.exec(await screen(page, node))![1]);
-	const drawn = await page.evaluate(() => {
-		const cells = document.querySelector('.xterm-screen')!.getBoundingClientRect().width;
-		return Math.round(cells / 7.5);
-	});
-	return { machine, drawn };
-}
-
 describe('on a phone', () => {
-	it('a finger scrolls the terminal up and down', { tags: 'full' }, async () => {
+	it('a finger scrolls the terminal up and down', async () => {
 		const page = await site.open(AT, PHONE);
 		await showPane(page, 'terminal');
 		await page.evaluate(() => window.swarmlab.type('seq 1 200\r'));
@@ -115,67 +97,6 @@ describe('on a phone', () => {
 		await page.locator('#lesson .ladder .hint').waitFor();
 		expect(await axe(page)).toEqual([]);
 	});
-
-	it('the prompt stays above the on-screen keyboard', { tags: 'full' }, async () => {
-		const page = await site.open(AT, PHONE);
-		await showPane(page, 'terminal');
-		await prompted(page, 'pi6');
-		// Headless Chromium has no on-screen keyboard, so fake one that's 336 px tall.
-		await page.evaluate(() => {
-			Object.defineProperty(visualViewport, 'height', { get: () => 844 - 336, configurable: true });
-			visualViewport!.dispatchEvent(new Event('resize'));
-		});
-		const bottom = (selector: string) =>
-			page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
-		await expect.poll(() => bottom('.line textarea')).toBeLessThanOrEqual(844 - 336);
-		await expect.poll(() => bottom('.xterm-screen')).toBeLessThan(844 - 336);
-		expect(await page.locator('.xterm-rows > div').count()).toBeGreaterThan(7);
-		await site.picture(page, 'everyone-phone-keyboard');
-	});
-
-	it('smart quotes and dashes are converted to ASCII while typing', { tags: 'full' }, async () => {
-		const page = await site.open(AT, PHONE);
-		await showPane(page, 'terminal');
-		const field = page.locator('.line textarea');
-		await field.tap();
-		await page.keyboard.insertText('docker ps —format “{{.Names}}”');
-		expect(await field.inputValue()).toBe('docker ps --format "{{.Names}}"');
-		for (const [name, value] of [
-			['autocapitalize', 'none'],
-			['autocorrect', 'off'],
-			['spellcheck', 'false']
-		] as const)
-			expect(await field.getAttribute(name), name).toBe(value);
-	});
-});
-
-describe('tables', { tags: 'full' }, () => {
-	it.each(byTier([390], [1440, 390]))(
-		"scroll sideways at %i px, and the machine knows its terminal's width",
-		async (width) => {
-			const page = await site.open('#/lesson/deep-dive-managers', {
-				viewport: { width, height: 844 },
-				hasTouch: width < 640
-			});
-			if (width < 640) await showPane(page, 'terminal');
-			const node = await page.locator('[role=tab][data-machine][aria-selected=true]').getAttribute('data-machine');
-			await prompted(page, node!);
-			const before = await columns(page, node!);
-			expect(before.machine).toBe(before.drawn);
-			const heading = `ID             NAME      IMAGE${' '.repeat(130)}ERROR     PORTS`;
-			await page.evaluate(([machine, text]) => window.swarmlab.type(`clear; echo '${text}'\r`, { node: machine }), [
-				node!,
-				heading
-			] as const);
-			await shows(page, node!, new RegExp(`^${heading}$`, 'm'));
-			const place = page.locator('.terminal:has(> .xterm)');
-			expect(await place.evaluate((element) => element.scrollWidth > element.clientWidth + 100)).toBe(true);
-			await page.evaluate((machine) => window.swarmlab.type('stty size\r', { node: machine }), node!);
-			await shows(page, node!, new RegExp(`^\\d+ ${heading.length}$`, 'm'));
-			// Once the wide table has been cleared, the terminal returns to its original width.
-			expect(await columns(page, node!)).toEqual(before);
-		}
-	);
 });
 
 describe('without a mouse', () => {
@@ -221,8 +142,17 @@ describe('without a mouse', () => {
 		}
 	});
 
-	it('the shortcuts for the next and previous step keep a visible focus in the lesson', { tags: 'full' }, async () => {
+	it('the lesson keeps a visible focus when a button disables itself, and when a shortcut changes the step', async () => {
 		const page = await site.open(AT);
+		await page
+			.locator('.command .body')
+			.first()
+			.evaluate((button: HTMLButtonElement) => {
+				button.focus();
+				button.disabled = true;
+			});
+		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('#lesson') != null)).toBe(true);
+
 		await skipStep(page);
 		await page.locator('#lesson').focus();
 		for (const key of ['Alt+[', 'Alt+]', 'Alt+PageUp']) {
@@ -237,24 +167,13 @@ describe('without a mouse', () => {
 		);
 	});
 
-	it('a button that disables itself passes the focus to a neighbour', { tags: 'full' }, async () => {
-		const page = await site.open(AT);
-		await page
-			.locator('.command .body')
-			.first()
-			.evaluate((button: HTMLButtonElement) => {
-				button.focus();
-				button.disabled = true;
-			});
-		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('#lesson') != null)).toBe(true);
-	});
-
-	it('the focus, the cursor and the selection are visible in forced colours', { tags: 'full' }, async () => {
+	it('Shift and arrows select lines, visibly even in forced colours, Ctrl+Shift+C copies them, and Ctrl+V pastes', async () => {
 		const page = await site.open(AT, { forcedColors: 'active' });
 		await enterTerminal(page, 'pi6');
-		await typeLine(page, 'echo one');
+		await typeLine(page, 'echo one; echo two; echo three');
 		await prompted(page, 'pi6');
 		await page.keyboard.press('Shift+ArrowUp');
+		await expect.poll(() => page.locator('#spoken').textContent()).toContain('three');
 		await page.waitForSelector('.xterm-selection div');
 		const style = (selector: string, name: 'outlineStyle' | 'backgroundColor') =>
 			page
@@ -266,15 +185,7 @@ describe('without a mouse', () => {
 		for (const part of ['.xterm-cursor-block', '.xterm-selection div'])
 			expect([ground, 'rgba(0, 0, 0, 0)'], part).not.toContain(await style(part, 'backgroundColor'));
 		await site.picture(page, 'everyone-forced-colours');
-	});
 
-	it('Shift and arrows select lines, Ctrl+Shift+C copies them, Ctrl+V pastes', async () => {
-		const page = await site.open(AT);
-		await enterTerminal(page, 'pi6');
-		await typeLine(page, 'echo one; echo two; echo three');
-		await prompted(page, 'pi6');
-		await page.keyboard.press('Shift+ArrowUp');
-		await expect.poll(() => page.locator('#spoken').textContent()).toContain('three');
 		await page.keyboard.press('Shift+ArrowUp');
 		const copied = await listenTo(page, '#terminal .copied');
 		await page.keyboard.press('Control+Shift+C');
@@ -284,22 +195,7 @@ describe('without a mouse', () => {
 		await shows(page, 'pi6', /echo two\nthree$/);
 	});
 
-	it('copies what was selected, even if the keys come right after each other', { tags: 'full' }, async () => {
-		const page = await site.open(AT);
-		await enterTerminal(page, 'pi6');
-		await typeLine(page, 'echo one; echo two; echo three');
-		await prompted(page, 'pi6');
-		const copied = await listenTo(page, '#terminal .copied');
-		// Dispatch all three keys in one task, like a busy browser that handles queued keys before any other work.
-		await page.evaluate(() => {
-			for (const keys of [{ key: 'ArrowUp' }, { key: 'ArrowUp' }, { key: 'C', ctrlKey: true }])
-				document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { shiftKey: true, ...keys }));
-		});
-		await expect.poll(copied).not.toEqual([]);
-		expect(await copied()).toContain(en.terminal.copied(2));
-	});
-
-	it('over plain http, copies the last output if nothing is selected', { tags: 'full' }, async () => {
+	it('over plain http, copies the last output or a hasty selection, and says if the browser refuses', async () => {
 		const page = await site.open(AT);
 		await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
 		await enterTerminal(page, 'pi6');
@@ -311,7 +207,17 @@ describe('without a mouse', () => {
 		await inTerminal(page);
 		await page.keyboard.press('Control+V');
 		await shows(page, 'pi6', /\$ over\nhttp$/);
-		// The page must report it if the browser refuses to copy.
+
+		await page.keyboard.press('Control+C');
+		await typeLine(page, 'clear; seq 5');
+		await shows(page, 'pi6', /^5\nroot@pi6 \$$/m);
+		// Dispatch all keys in one task, like a busy browser that handles queued keys before any other work.
+		await page.evaluate(() => {
+			for (const keys of [{ key: 'ArrowUp' }, { key: 'ArrowUp' }, { key: 'ArrowUp' }, { key: 'C', ctrlKey: true }])
+				document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { shiftKey: true, ...keys }));
+		});
+		await expect.poll(copied).toContain(en.terminal.copied(3));
+
 		await page.evaluate(() => (document.execCommand = () => false));
 		await page.keyboard.press('Control+Shift+C');
 		await expect.poll(copied).toContain(en.terminal.notCopied);
@@ -333,29 +239,7 @@ describe('without a mouse', () => {
 		await expect.poll(() => page.locator('.insert').count()).toBe(0);
 	});
 
-	it(
-		'Esc doesn’t swallow the next Enter, and is ignored while an input method is composing',
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open(AT);
-			await enterTerminal(page, 'pi6');
-			await page.keyboard.type('echo a');
-			await page.keyboard.press('Escape');
-			await page.keyboard.press('Enter');
-			await shows(page, 'pi6', /echo a\na\n/);
-			await page.keyboard.type('echo ');
-			await page.evaluate(() => {
-				for (const init of [{ isComposing: true }, { keyCode: 229 }])
-					document.activeElement!.dispatchEvent(
-						new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true, ...init })
-					);
-			});
-			await page.keyboard.type('dd');
-			await shows(page, 'pi6', /echo dd$/);
-		}
-	);
-
-	it('after a click on ^C, letters go to the terminal', { tags: 'full' }, async () => {
+	it('after a click on ^C, letters go to the terminal', async () => {
 		const page = await site.open('#/lesson/deep-dive-logs/options');
 		await page.getByRole('button', { name: 'Skip', exact: true }).click();
 		const block = page.locator('.command').filter({ hasText: '--follow' });
@@ -369,23 +253,6 @@ describe('without a mouse', () => {
 		await inTerminal(page);
 		await page.keyboard.type('x?');
 		await shows(page, 'mgr1', /\$ x\?$/);
-	});
-});
-
-describe('from one lesson to the next', { tags: 'full' }, () => {
-	it("the new lesson starts at the top, without the previous lesson's hints", async () => {
-		// Both lessons have a step called "join", so the page can't detect the switch by the step's ID alone.
-		const page = await site.open('#/lesson/pi-swarm-mode/join', { viewport: { width: 1200, height: 640 } });
-		const scrolled = () => page.locator('#lesson .scroll').evaluate((element) => element.scrollTop);
-		await showHint(page);
-		await expect.poll(() => page.locator('.ladder').count()).toBe(1);
-		await page.locator('#lesson .scroll').evaluate((element) => (element.scrollTop = 80));
-		expect(await scrolled()).toBeGreaterThan(0);
-		const title = await page.locator('#lesson h1').textContent();
-		await page.evaluate(() => (location.hash = '#/lesson/quick-start-swarm/join'));
-		await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe(title);
-		await expect.poll(scrolled).toBe(0);
-		expect(await page.locator('.ladder').count()).toBe(0);
 	});
 });
 

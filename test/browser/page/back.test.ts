@@ -1,5 +1,4 @@
 // Tests that the page is eligible for the browser's back/forward cache.
-// @module-tag full
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it } from 'vitest';
@@ -10,8 +9,6 @@ import { throttled } from '../support/waits.ts';
 const site = serveSite();
 
 const HASH = '#/lesson/quick-start-swarm/init';
-/** The number of attempts. On a busy machine, the worker may close its channel too late, which evicts the page from the cache. */
-const MOST_TRIES = 5;
 
 it('is restored from the back/forward cache with its cluster', async () => {
 	// The test server forbids caching, so proxy it without that header, like an ordinary host.
@@ -34,28 +31,26 @@ it('is restored from the back/forward cache with its cluster', async () => {
 		await page.waitForSelector('#terminal .xterm-rows');
 		await page.evaluate(async () => {
 			await window.swarmlab.ready;
+			// On a busy machine, the worker can close its channel too late for the cache. So send the event early. The command
+			// takes the same way to the worker, and its output shows that the channel is closed.
+			dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }));
 			await window.swarmlab.type('echo be""fore\r');
 		});
-		const screen = (): Promise<string> => page.evaluate(() => window.swarmlab?.screen() ?? '');
-		/** Returns the reason why the page wasn't restored from the cache, or '' if it was. */
-		const leaveAndComeBack = async (): Promise<string> => {
-			await expect.poll(screen).toMatch(/\nbefore\n.*\$$/);
-			await page.evaluate(() => {
-				document.documentElement.dataset['kept'] = 'yes';
-				location.href = './favicon.svg';
-			});
-			await page.waitForURL('**/favicon.svg');
-			// Navigate in a later task, so that `evaluate` returns before the page unloads.
-			await page.evaluate(() => void setTimeout(() => history.back()));
-			await expect.poll(() => page.evaluate(() => location.hash).catch(() => '')).toBe(HASH);
-			return page.evaluate(() => {
-				const [entry] = performance.getEntriesByType('navigation') as { notRestoredReasons?: unknown }[];
-				return document.documentElement.dataset['kept'] === 'yes' ? '' : JSON.stringify(entry?.notRestoredReasons);
-			});
-		};
-		let reasons = await leaveAndComeBack();
-		for (let tries = 1; reasons !== '' && tries < MOST_TRIES; tries++) reasons = await leaveAndComeBack();
-		expect(reasons).toBe('');
+		const screen = (): Promise<string> => page.evaluate(() => window.swarmlab.screen());
+		await expect.poll(screen).toMatch(/\nbefore\n.*\$$/);
+		await page.evaluate(() => {
+			document.documentElement.dataset['kept'] = 'yes';
+			location.href = './favicon.svg';
+		});
+		await page.waitForURL('**/favicon.svg');
+		// Navigate in a later task, so that `evaluate` returns before the page unloads.
+		await page.evaluate(() => void setTimeout(() => history.back()));
+		await expect.poll(() => page.evaluate(() => location.hash).catch(() => '')).toBe(HASH);
+		const whyNotRestored = await page.evaluate(() => {
+			const [entry] = performance.getEntriesByType('navigation') as { notRestoredReasons?: unknown }[];
+			return document.documentElement.dataset['kept'] === 'yes' ? '' : JSON.stringify(entry?.notRestoredReasons);
+		});
+		expect(whyNotRestored).toBe('');
 		await page.evaluate(() => window.swarmlab.type('echo af""ter\r'));
 		await expect.poll(screen).toMatch(/\nbefore\n[^]*\nafter\n.*\$$/);
 	} finally {

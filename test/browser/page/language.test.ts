@@ -25,7 +25,7 @@ it('loads the Chinese texts only when they are chosen, and says so if they canno
 	expect(chinese().length).toBeGreaterThan(0);
 });
 
-it('opens in Chinese for a Chinese browser, with window.swarmlab available immediately', { tags: 'full' }, async () => {
+it('opens in Chinese for a Chinese browser, with window.swarmlab available immediately', async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/version', { locale: 'zh-CN' });
 	expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN');
 	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain(zhCN.step.onward);

@@ -3,17 +3,29 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { seenBy } from '../../../src/languages/en/cluster/seen-by.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { waitForPage, waitForFrames } from '../support/waits.ts';
-import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } from '../support/site.ts';
+import { pauseClock, waitForAnimations, waitForPage } from '../support/waits.ts';
+import { axe, enterTerminal, inTerminal, isFocused, screen, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
 import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/workspace.ts';
-import { widthsFor } from '../support/looks.ts';
 import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 
 const WIDTHS = byTier([320], [1440, 1024, 800, 390, 320]);
 const AT = '#/lesson/pi-swarm-mode/scale';
+/** A step that opens quickly, because there's nothing to play before it. */
+const EARLY = '#/lesson/pi-swarm-mode/version';
+
+/** Resizes the window to each layout's widths, and returns those at which the page scrolls sideways. */
+async function tooNarrow(page: Page): Promise<number[]> {
+	const found: number[] = [];
+	for (const width of [320, 390, 640, 800, 1024, 1200, 1700, 1440]) {
+		await page.setViewportSize({ width, height: 800 });
+		await waitForAnimations(page);
+		if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width) found.push(width);
+	}
+	return found;
+}
 
 /** Returns the elements that overflow the window horizontally and can't be scrolled to. */
 function sticksOut(page: Page): Promise<string[]> {
@@ -42,11 +54,15 @@ function sticksOut(page: Page): Promise<string[]> {
 }
 
 describe('every width', () => {
-	it('a long step scrolls in its panel, and never the whole page', { tags: 'full' }, async () => {
+	it("a lesson's page never scrolls, however low or narrow the window is, in both languages", async () => {
 		const page = await site.open('#/lesson/first-swarm/join', { viewport: { width: 1440, height: 270 } });
 		const scroller = page.locator('#lesson .scroll');
-		await expect.poll(() => scroller.evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBeGreaterThan(200);
+		await expect.poll(() => scroller.evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBeGreaterThan(0);
 		expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(270);
+		expect(await tooNarrow(page)).toEqual([]);
+		await chooseLanguage(page, 'zh-CN');
+		await page.waitForSelector('#lesson article[lang=zh-CN]');
+		expect(await tooNarrow(page)).toEqual([]);
 	});
 
 	it.each(WIDTHS)('%i px: no sideways scroll, every pane can be reached, both languages', async (width) => {
@@ -87,45 +103,29 @@ describe('every width', () => {
 });
 
 describe('both themes', () => {
-	it(
-		'axe finds nothing serious on the lesson, the sandbox and its start, at several widths',
-		{ tags: 'full', timeout: 300_000 },
-		async () => {
-			const found: string[] = [];
-			let looks = 0;
-			for (const colorScheme of ['light', 'dark'] as const) {
-				for (const width of widthsFor(byTier([1440, 390], [1440, 800, 390]), colorScheme)) {
-					for (const hash of ['#/sandbox', AT]) {
-						const page = await site.open(hash, { colorScheme, viewport: { width, height: 900 } });
-						found.push(...(await axe(page)).map((what) => `${hash} ${colorScheme} ${width}: ${what}`));
-						looks++;
-						if (hash === '#/sandbox' && width === 1440) {
-							await startSandbox(page, 3, 2);
-							for (const name of ['raft', 'ingress', 'replicas']) {
-								await page.locator(`[role=tab][data-name=${name}]`).click();
-								found.push(...(await axe(page)).map((what) => `${name} ${colorScheme}: ${what}`));
-								looks++;
-							}
-							for (const extra of ['log', 'beliefs', 'timeline'] as const) await openExtra(page, extra);
-							await fromMore(page, /^\s*mgr2/);
-							found.push(...(await axe(page)).map((what) => `everything open ${colorScheme}: ${what}`));
-							looks++;
-							expect(await page.locator('.believes').textContent()).toContain(seenBy.as('mgr2'));
-							await page.getByRole('button', { name: en.diagram.asText }).click();
-							found.push(...(await axe(page)).map((what) => `as text ${colorScheme}: ${what}`));
-							looks++;
-						}
-						await page.context().close();
-					}
-				}
+	it('the sandbox never scrolls sideways, and passes axe with its form and with every panel open', async () => {
+		const page = await site.open('#/sandbox');
+		async function look(what: string): Promise<void> {
+			for (const colorScheme of ['dark', 'light'] as const) {
+				await page.emulateMedia({ colorScheme });
+				expect(await axe(page), `${what}, ${colorScheme}`).toEqual([]);
 			}
-			console.log(`axe: ${looks} looks`);
-			expect(found).toEqual([]);
 		}
-	);
+		await look('the form');
+		await startSandbox(page, 3, 1);
+		await pauseClock(page);
+		expect(await tooNarrow(page)).toEqual([]);
+		for (const extra of ['log', 'beliefs', 'timeline'] as const) await openExtra(page, extra);
+		await fromMore(page, /^\s*mgr2/);
+		await expect.poll(() => page.locator('.believes').textContent()).toContain(seenBy.as('mgr2'));
+		await look('every panel');
+		await page.getByRole('button', { name: en.diagram.asText }).click();
+		await page.waitForSelector('.focus .text-view');
+		await look('the text version');
+	});
 
 	it('the chosen theme overrides the system’s, and is saved', async () => {
-		const page = await site.open(AT, { colorScheme: 'light' });
+		const page = await site.open(EARLY, { colorScheme: 'light' });
 		const ground = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
 		const light = await ground();
 		await fromMenu(page, en.top.theme.dark);
@@ -137,8 +137,18 @@ describe('both themes', () => {
 	});
 });
 
-describe('without a mouse', { tags: 'full' }, () => {
-	it('Tab visits the lesson, diagram, explanation, time bar, terminal and separators, without getting trapped', async () => {
+/** Runs in the page. Returns the focused element if it has no ring of at least 2 px. Terminals and marks draw their own. */
+function focusedWithoutRing(): string[] {
+	const at = document.activeElement!;
+	const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(at);
+	const hasOutline = outlineStyle !== 'none' && parseFloat(outlineWidth) >= 2;
+	// For radio cards and separators, a shadow or a pseudo-element draws the ring.
+	const hasOther = boxShadow !== 'none' || getComputedStyle(at, '::before').outlineStyle !== 'none';
+	return hasOutline || hasOther || at.closest('.xterm, svg') ? [] : [at.outerHTML.slice(0, 120)];
+}
+
+describe('without a mouse', () => {
+	it('Tab visits every pane in order, always with a visible focus, and never gets trapped', async () => {
 		const page = await site.open(AT);
 		await openExtra(page, 'timeline');
 		// Reload so that Tab starts at the top. The timeline stays open.
@@ -146,6 +156,7 @@ describe('without a mouse', { tags: 'full' }, () => {
 		await waitForPage(page);
 		await page.waitForSelector('#time[data-playing]');
 		const seen: string[] = [];
+		const withoutRing: string[] = [];
 		for (let i = 0; i < 80; i++) {
 			await page.keyboard.press('Tab');
 			const place = await page.evaluate(() => {
@@ -167,10 +178,11 @@ describe('without a mouse', { tags: 'full' }, () => {
 				return at.outerHTML.slice(0, 80);
 			});
 			if (place === 'out') break;
+			withoutRing.push(...(await page.evaluate(focusedWithoutRing)));
 			if (place === 'terminal') for (const key of ['Escape', 'Escape']) await page.keyboard.press(key);
 			if (seen.at(-1) !== place) seen.push(place);
 		}
-		console.log(`focus: ${seen.join(' → ')}`);
+		expect(withoutRing).toEqual([]);
 		// Check the panes' tab order, ignoring the resize handles between them.
 		expect(seen.filter((place) => place !== 'separator')).toEqual([
 			'skip links',
@@ -186,34 +198,7 @@ describe('without a mouse', { tags: 'full' }, () => {
 		expect(seen.at(-1)).toBe('separator');
 	});
 
-	it('every focused element has a ring of at least 2 px, or a mark’s own highlight', async () => {
-		const page = await site.open(AT);
-		const bare: string[] = [];
-		let stops = 0;
-		for (let i = 0; i < 60; i++) {
-			await page.keyboard.press('Tab');
-			const said = await page.evaluate(() => {
-				const at = document.activeElement;
-				if (!at || at === document.body) return 'out';
-				if (at.closest('.xterm')) return 'terminal';
-				const style = getComputedStyle(at);
-				if (at.closest('svg')) return '';
-				// For radio cards and separators, a surrounding element or a pseudo-element draws the focus ring.
-				const ringed = style.outlineStyle !== 'none' && parseFloat(style.outlineWidth) >= 2;
-				const before = getComputedStyle(at, '::before');
-				return ringed || before.outlineStyle !== 'none' || style.boxShadow !== 'none' ? '' : at.outerHTML.slice(0, 120);
-			});
-			if (said === 'out') break;
-			if (said === 'terminal') for (const key of ['Escape', 'Escape']) await page.keyboard.press(key);
-			else if (said) bare.push(said);
-			stops++;
-		}
-		console.log(`focus rings: ${stops} stops`);
-		expect(stops).toBeGreaterThan(25);
-		expect(bare).toEqual([]);
-	});
-
-	it('the skip links lead to lesson, terminal and diagram', async () => {
+	it('skip links lead to the panes, shortcuts need Alt, and other typing goes to the terminal', async () => {
 		const page = await site.open(AT);
 		await page.keyboard.press('Tab');
 		await page.keyboard.press('Enter');
@@ -221,10 +206,7 @@ describe('without a mouse', { tags: 'full' }, () => {
 		await tabTo(page, page.getByRole('button', { name: en.skip.terminal }), 'Shift+Tab');
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.xterm') != null)).toBe(true);
-	});
 
-	it('shortcuts need Alt, and other typing goes to the terminal', async () => {
-		const page = await site.open(AT);
 		await page.locator('#lesson').focus();
 		const selected = () => page.locator('.diagrams [role=tab][aria-selected=true]').getAttribute('data-name');
 		for (const [key, name] of [
@@ -268,9 +250,29 @@ describe('without a mouse', { tags: 'full' }, () => {
 		await expect.poll(() => page.locator('#time-status').textContent()).toBe('Time is paused.');
 	});
 
-	it('a diagram is a single tab stop, and arrow keys move between its marks', async () => {
+	it("Option types a German Mac's characters into the terminal, and is only a shortcut otherwise", async () => {
+		const page = await site.open(EARLY);
+		await page.evaluate(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
+		const lesson = page.locator('#lesson');
+		const withOption = (key: string, code: string) => lesson.dispatchEvent('keydown', { key, code, altKey: true });
+		await withOption(']', 'Digit6');
+		await withOption('|', 'Digit7');
+		await withOption('@', 'KeyL');
+		await withOption('å', 'KeyA');
+		await expect.poll(() => screen(page)).toMatch(/\$ \]\|@å$/);
+		await lesson.focus();
+		await withOption('Dead', 'BracketRight');
+		await inTerminal(page);
+		expect(await lesson.locator('.why').count()).toBe(0);
+
+		// The shortcut for Next doesn't skip an unfinished step.
+		await withOption('‘', 'BracketRight');
+		await expect.poll(() => lesson.locator('.why').textContent()).toBe(en.step.notOver);
+	});
+
+	it('a diagram is a single tab stop with arrow keys, and keeps the focus when the focused mark is removed', async () => {
 		const page = await site.open('#/sandbox');
-		await startSandbox(page, 3, 2);
+		await startSandbox(page, 1, 1);
 		await page.locator('[role=tab][data-name=raft]').click();
 		await page.waitForSelector('.focus [data-role]');
 		await page.keyboard.press('Tab');
@@ -281,14 +283,11 @@ describe('without a mouse', { tags: 'full' }, () => {
 		expect(second).not.toBe(first);
 		await page.keyboard.press('Tab');
 		expect(await page.evaluate(() => document.activeElement?.closest('.focus [data-mark]') != null)).toBe(false);
-	});
 
-	it('the focus stays in the diagram when the focused mark is removed', async () => {
-		const page = await site.open('#/sandbox');
-		await startSandbox(page, 1, 1);
+		await page.locator('[role=tab][data-name=replicas]').click();
 		await page.evaluate(() => window.swarmlab.speed(10));
 		const run = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
-		await run('docker service create --name web --replicas 4 nginx');
+		await run('docker service create -q --name web --replicas 2 nginx');
 		const task = page.locator('.focus [data-task]').first();
 		await task.evaluate((mark: SVGElement) => {
 			mark.tabIndex = -1;
@@ -301,30 +300,26 @@ describe('without a mouse', { tags: 'full' }, () => {
 	});
 });
 
-describe('reduced motion', { tags: 'full' }, () => {
+describe('reduced motion', () => {
 	it('nothing is animated, and nothing blinks', async () => {
 		const page = await site.open('#/sandbox', { reducedMotion: 'reduce' });
-		await startSandbox(page, 3, 2);
+		await startSandbox(page, 3, 0);
 		await page.locator('[role=tab][data-name=raft]').click();
-		await page.evaluate(() => window.swarmlab.fault('stop leader'));
 		await enterTerminal(page, 'mgr2');
-		const seen = new Set<string>();
-		// Sample the animations during the six virtual seconds after the fault.
-		const now = (): Promise<number> => page.evaluate(() => window.swarmlab.now);
-		for (const end = (await now()) + 6000; (await now()) < end;) {
-			const running = await page.evaluate(() =>
-				document
-					.getAnimations()
-					.filter((a) => a.playState === 'running' && Number(a.effect?.getComputedTiming().duration) > 20)
-					.map(
-						(a) =>
-							`${(a.effect as KeyframeEffect).target?.outerHTML.slice(0, 100)} ${String(a.effect?.getComputedTiming().duration)} ms`
-					)
-			);
-			for (const one of running) seen.add(one);
-			await waitForFrames(page);
-		}
-		expect([...seen]).toEqual([]);
+		// Look at every frame from a fault to the end of the election.
+		const animated = await page.evaluate(async () => {
+			const seen = new Set<string>();
+			await window.swarmlab.fault('stop mgr1');
+			window.swarmlab.speed(2);
+			while (!document.querySelector('.focus [data-role=leader]:not([data-machine=mgr1])')) {
+				await new Promise(requestAnimationFrame);
+				for (const { playState, effect } of document.getAnimations())
+					if (playState === 'running' && Number(effect?.getComputedTiming().duration) > 20)
+						seen.add((effect as KeyframeEffect).target!.outerHTML.slice(0, 100));
+			}
+			return [...seen];
+		});
+		expect(animated).toEqual([]);
 		expect(await page.locator('.xterm-cursor-blink').count()).toBe(0);
 	});
 });

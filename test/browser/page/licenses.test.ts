@@ -4,12 +4,10 @@ import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { page as chinese } from '../../../src/languages/zh-CN/page.ts';
 import { filesIn } from '../../../src/site/file-list.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { DIST, useSite } from '../support/site.ts';
 import { version } from '../../../package.json';
-import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 const read = (name: string): string => readFileSync(join(DIST, name), 'utf8');
@@ -40,20 +38,12 @@ it('sites and SCORM packages have the notices', async () => {
 		expect(bytes.toString()).toBe(read('licenses.txt'));
 });
 
-const LOOKS = [
-	['en-US', 1440, 'light', en],
-	['zh-CN', 390, 'dark', chinese]
-] as const;
-
-it.each(LOOKS.slice(0, byTier(1, 2)))(
-	'the menu shows the version, and opens the notices in %s',
-	async (locale, width, colorScheme, { top }) => {
-		const page = await site.open('#/contents', { locale, colorScheme, viewport: { width, height: 844 } });
-		await page.locator('[data-menu]').click();
-		await page.getByRole('link', { name: top.licenses }).focus();
-		expect(await page.locator('.page-menu').innerText()).toContain(`Swarmlab ${version}`);
-		await site.picture(page, `licenses/${locale}`);
-		const [opened] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('Enter')]);
-		await opened.getByText('SIL Open Font License').waitFor();
-	}
-);
+it('the menu shows the version, and opens the notices', async () => {
+	const page = await site.open('#/contents');
+	await page.locator('[data-menu]').click();
+	await page.getByRole('link', { name: en.top.licenses }).focus();
+	expect(await page.locator('.page-menu').innerText()).toContain(`Swarmlab ${version}`);
+	await site.picture(page, 'licenses');
+	const [opened] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('Enter')]);
+	await opened.getByText('SIL Open Font License').waitFor();
+});

@@ -1,4 +1,3 @@
-// @module-tag full
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { drillPage as enDrill } from '../../../src/languages/en/drill-page.ts';
@@ -11,8 +10,8 @@ import { byTier } from '../../support/tiers.ts';
 import { RandomUser } from '../support/random-user.ts';
 import { useSite } from '../support/site.ts';
 
-const SEED = Number(process.env['SEED'] ?? 1);
-const ACTIONS = Number(process.env['ACTIONS'] ?? byTier(50, 400));
+const SEEDS = process.env['SEED'] ? [Number(process.env['SEED'])] : byTier([1], [1, 2, 3]);
+const ACTIONS = Number(process.env['ACTIONS'] ?? byTier(40, 200));
 /** How many of the preceding actions are printed with each error. */
 const TRAIL = 15;
 /** The messages that the page shows for internal errors. A stopped simulation has a banner instead. */
@@ -36,34 +35,40 @@ function apologyOn(page: Page): Promise<string | undefined> {
 	return page.evaluate(read, APOLOGIES).catch(() => undefined);
 }
 
-it(`throws nothing in ${ACTIONS} random actions with SEED=${SEED}`, { timeout: 300_000 + ACTIONS * 2000 }, async () => {
-	const page = await site.open('#/lesson/ship-stack', { viewport: { width: 1366, height: 768 } });
-	// Add a stack trace to Svelte's warnings, such as the one about reading a destroyed component's state.
-	await page.addInitScript(() => {
-		const { warn } = console;
-		console.warn = (...parts: unknown[]) =>
-			warn(...parts, ...(String(parts[0]).includes('svelte.dev') ? [new Error().stack] : []));
-	});
-	const user = new RandomUser(page, site.origin, SEED);
-	await user.prepare();
-	await page.reload();
+it.each(SEEDS)(
+	`throws nothing in ${ACTIONS} random actions with SEED=%i`,
+	{ timeout: 300_000 + ACTIONS * 2000 },
+	async (seed) => {
+		const page = await site.open('#/lesson/ship-stack', { viewport: { width: 1366, height: 768 } });
+		// Add a stack trace to Svelte's warnings, such as the one about reading a destroyed component's state.
+		await page.addInitScript(() => {
+			const { warn } = console;
+			console.warn = (...parts: unknown[]) =>
+				warn(...parts, ...(String(parts[0]).includes('svelte.dev') ? [new Error().stack] : []));
+		});
+		const user = new RandomUser(page, site.origin, seed);
+		await user.prepare();
+		await page.reload();
 
-	const faults = new Set<string>();
-	const { actions } = user;
-	while (actions.length < ACTIONS) {
-		await user.act();
-		const count = actions.length;
-		const isLast = count === ACTIONS;
-		if (isLast) await user.finish();
-		const apology = isLast || count % 3 === 0 ? await apologyOn(page) : undefined;
-		for (const fault of [...site.complaints.splice(0), ...(apology ? [`shown: ${apology}`] : [])]) {
-			if (faults.has(fault) || UNUSED_PRELOAD.test(fault)) continue;
-			faults.add(fault);
-			console.log(`SEED=${SEED}, action ${count}, ${page.url()}\n${fault}\n> ${actions.slice(-TRAIL).join('\n> ')}`);
+		const faults = new Set<string>();
+		const { actions } = user;
+		while (actions.length < ACTIONS) {
+			await user.act();
+			const count = actions.length;
+			const isLast = count === ACTIONS;
+			if (isLast) await user.finish();
+			const apology = isLast || count % 3 === 0 ? await apologyOn(page) : undefined;
+			for (const fault of [...site.complaints.splice(0), ...(apology ? [`shown: ${apology}`] : [])]) {
+				if (faults.has(fault) || UNUSED_PRELOAD.test(fault)) continue;
+				faults.add(fault);
+				console.log(`SEED=${seed}, action ${count}, ${page.url()}\n${fault}\n> ${actions.slice(-TRAIL).join('\n> ')}`);
+			}
 		}
+		const kinds = actions.map((action) => action.split(' ')[0]);
+		const counts = [...new Set(kinds)].map((kind) => `${kinds.filter((one) => one === kind).length} × ${kind}`);
+		console.log(
+			`SEED=${seed}: ${counts.join(', ')}; ${new Set(actions).size} different actions, ${faults.size} faults`
+		);
+		expect([...faults]).toEqual([]);
 	}
-	const kinds = actions.map((action) => action.split(' ')[0]);
-	const counts = [...new Set(kinds)].map((kind) => `${kinds.filter((one) => one === kind).length} × ${kind}`);
-	console.log(`SEED=${SEED}: ${counts.join(', ')}; ${new Set(actions).size} different actions, ${faults.size} faults`);
-	expect([...faults]).toEqual([]);
-});
+);

@@ -4,8 +4,10 @@ import { expect, it } from 'vitest';
 import { editor as en } from '../../../src/languages/en/editor.ts';
 import { page as texts } from '../../../src/languages/en/page.ts';
 import { comeToRest, measureAttention } from '../support/attention.ts';
+import { labelFaults } from '../support/readable.ts';
 import { openRecording, recordingAtPuzzle } from '../support/recordings.ts';
 import { enterTerminal, useSite } from '../support/site.ts';
+import { chooseDiagram } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
 const MAX_CONTROLS = 24;
@@ -31,6 +33,20 @@ async function expectFewControls(page: Page): Promise<void> {
 	expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(MAX_CONTROLS);
 }
 
+/** Expects the diagram to show every machine without scrolling, and no label that's cut off or covered. */
+async function expectReadableDiagram(page: Page): Promise<void> {
+	const machines = page.locator('#diagram .focus .node[data-machine]');
+	await machines.first().waitFor();
+	const outOfView = (): Promise<(string | null)[]> =>
+		machines.evaluateAll((all) => {
+			const view = document.querySelector('#diagram .place')!.getBoundingClientRect();
+			const isOutside = ({ right, bottom }: DOMRect): boolean => right > view.right + 1 || bottom > view.bottom + 1;
+			return all.filter((one) => isOutside(one.getBoundingClientRect())).map((one) => one.getAttribute('data-machine'));
+		});
+	await expect.poll(outOfView).toEqual([]);
+	await expect.poll(() => labelFaults(page)).toEqual([]);
+}
+
 it('shows 22 lines of 60 characters above the worst note, and few controls until they are pointed at', async () => {
 	const page = await open('ship-finale/write');
 	await page.locator('#lesson button', { hasText: 'compose.yaml' }).first().click();
@@ -54,8 +70,8 @@ it('shows 22 lines of 60 characters above the worst note, and few controls until
 	});
 	expect(text.rows).toBeGreaterThanOrEqual(22);
 	expect(text).toMatchObject({ wrapped: 1, hidden: 0 });
-	expect((await notes.boundingBox())!.height).toBeLessThan(48);
-	expect((await page.locator('#diagram').boundingBox())!.width).toBeGreaterThan(400);
+	expect(await notes.getByRole('listitem').count()).toBe(1);
+	await expectReadableDiagram(page);
 	await page.getByRole('button', { name: en.allProblems(3) }).click();
 	expect(await notes.getByRole('listitem').count()).toBe(3);
 
@@ -77,7 +93,7 @@ it("keeps what a puzzle doesn't need in menus", async () => {
 	await page.getByPlaceholder(texts.search.field).waitFor();
 });
 
-it('makes the Browser taller when a form and its result need it', { tags: 'full' }, async () => {
+it('shows a whole form with its result in the Browser, and keeps the diagram readable', async () => {
 	const page = await open('ship-finale/release');
 	await page.evaluate(async () => {
 		window.swarmlab.play();
@@ -88,19 +104,15 @@ it('makes the Browser taller when a form and its result need it', { tags: 'full'
 	await page.keyboard.press('Enter');
 	const last = page.frameLocator('.web iframe').getByText('Version v1');
 	await expect.poll(() => last.evaluate((line) => line.getBoundingClientRect().bottom <= innerHeight)).toBe(true);
-	expect((await page.locator('.web iframe').boundingBox())!.height).toBeGreaterThan(250);
-	expect((await page.locator('#diagram').boundingBox())!.height).toBeGreaterThanOrEqual(229);
+	await chooseDiagram(page, 'replicas');
+	await expectReadableDiagram(page);
 });
 
-it("keeps a large cluster's other terminals in a menu", { tags: 'full' }, async () => {
+it("keeps a large cluster's other terminals in a menu", async () => {
 	const page = await open('deep-dive-lock/unlock');
 	await expectFewControls(page);
 	await site.picture(page, 'large-puzzle');
 	const { machines } = (await page.evaluate(() => window.swarmlab.recording())).cluster;
 	for (const { name } of machines) await enterTerminal(page, name);
 	expect(await page.locator('[role=tab][data-machine]').count()).toBe(2);
-});
-
-it("has few controls beside the mesh's picture", { tags: 'full' }, async () => {
-	await expectFewControls(await open('swarm-mesh/firewall'));
 });

@@ -1,5 +1,4 @@
 // Tests that the focus and the buttons don't move unexpectedly.
-// @module-tag full
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
@@ -7,7 +6,7 @@ import { showPane } from '../support/touch.ts';
 import { pauseClock } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it("typing goes to the terminal after a click on a time button, a paused command shows a note, and Undo doesn't move", async () => {
 	const page = await site.open('#/lesson/first-swarm');

@@ -1,4 +1,4 @@
-// Tests the timeline and the lesson's advice on phones and tablets.
+// Tests the timeline on phones and tablets.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
@@ -18,7 +18,7 @@ const isPast = (page: Page, wanted: boolean) =>
 
 /** Starts a sandbox, creates a service, and powers off a worker. */
 async function busySandbox(page: Page): Promise<void> {
-	await startSandbox(page, 3, 2);
+	await startSandbox(page, 1, 1);
 	await openExtra(page, 'timeline');
 	await page.evaluate(() => window.swarmlab.speed(20));
 	await page.evaluate(() =>
@@ -30,22 +30,10 @@ async function busySandbox(page: Page): Promise<void> {
 	await page.evaluate(() => window.swarmlab.speed(1));
 }
 
-it('wraps the advice above the goal on a phone', { tags: 'full' }, async () => {
-	const page = await site.open('#/lesson/first-swarm/service', { ...PHONE, viewport: { width: 390, height: 664 } });
-	await page.locator('#lesson .command').first().waitFor();
-	await page.evaluate(() => {
-		window.swarmlab.speed(20);
-		return window.swarmlab.run('docker service create --name web -p 8080:80 nginx', { node: 'mgr1' });
-	});
-	const note = page.locator('.folded-note', { hasText: 'localhost' });
-	const hidden = await note.evaluate((one) => [one.scrollWidth - one.clientWidth, one.scrollHeight - one.clientHeight]);
-	expect(hidden).toEqual([0, 0]);
-});
-
 const DEVICES = Object.entries({ phone: PHONE, ...byTier({}, { tablet: TABLET }) });
 
 describe.each(DEVICES)('the timeline on a %s', (device, options) => {
-	it('follows a drag, and returns to the present with a tap', async () => {
+	it('follows a drag, and has buttons to return to the present, to undo and to redo', async () => {
 		const page = await site.open('#/sandbox', options);
 		await busySandbox(page);
 		const end = await now(page);
@@ -68,37 +56,7 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 		await isPast(page, false);
 		await waitVirtual(page, 300);
 		expect(await now(page)).toBeGreaterThan(end);
-	});
 
-	it(
-		'jumps to a tapped command or fault, even if the tap is slightly off, but lets a drag stop beside it',
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/sandbox', options);
-			await busySandbox(page);
-			// Pause, so that the timeline's marks stop moving.
-			await pauseClock(page);
-			for (const [mark, text] of [
-				['power off', /wrk1/],
-				['service create', /service create/]
-			] as const) {
-				const { x, y } = await centre(page.locator('.timeline path', { hasText: mark }));
-				await page.touchscreen.tap(x + 10, y - 8);
-				await isPast(page, true);
-				await expect.poll(() => told(page)).toMatch(text);
-			}
-			const commandAt = await now(page);
-			const { x, y } = await centre(page.locator('.timeline path', { hasText: 'service create' }));
-			await dragFinger(page, { x: x + 40, y }, { x: x + 15, y }, { x: x - 10, y });
-			await expect.poll(() => now(page)).toBeLessThan(commandAt);
-			await page.getByRole('button', { name: timeMachine.toNow }).first().tap();
-			await isPast(page, false);
-		}
-	);
-
-	it('undoes and redoes a fault with taps', { tags: 'full' }, async () => {
-		const page = await site.open('#/sandbox', options);
-		await busySandbox(page);
 		const faults = page.locator('.timeline .fault');
 		await expect.poll(() => faults.count()).toBe(1);
 		await page.getByRole('button', { name: timeMachine.undo }).tap();
@@ -106,5 +64,27 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 		await site.picture(page, `fingers-${device}-undone`);
 		await page.getByRole('button', { name: timeMachine.redo }).tap();
 		await expect.poll(() => faults.count()).toBe(1);
+	});
+
+	it('jumps to a tapped command or fault, even if the tap is slightly off, but lets a drag stop beside it', async () => {
+		const page = await site.open('#/sandbox', options);
+		await busySandbox(page);
+		// Pause, so that the timeline's marks stop moving.
+		await pauseClock(page);
+		for (const [mark, text] of [
+			['power off', /wrk1/],
+			['service create', /service create/]
+		] as const) {
+			const { x, y } = await centre(page.locator('.timeline path', { hasText: mark }));
+			await page.touchscreen.tap(x + 10, y - 8);
+			await isPast(page, true);
+			await expect.poll(() => told(page)).toMatch(text);
+		}
+		const commandAt = await now(page);
+		const { x, y } = await centre(page.locator('.timeline path', { hasText: 'service create' }));
+		await dragFinger(page, { x: x + 40, y }, { x: x + 15, y }, { x: x - 10, y });
+		await expect.poll(() => now(page)).toBeLessThan(commandAt);
+		await page.getByRole('button', { name: timeMachine.toNow }).first().tap();
+		await isPast(page, false);
 	});
 });

@@ -1,13 +1,11 @@
 // Tests that a wrapped command stays intact when the terminal's width changes.
-// @module-tag full
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { screen, useSite } from '../support/site.ts';
-import { showPane } from '../support/touch.ts';
+import { PHONE, showPane } from '../support/touch.ts';
 import { waitForPage } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const LINE = `: ${Array.from({ length: 14 }, (_, i) => `word${i}`).join('-')}`;
 
 const joined = async (page: Page): Promise<string> => (await screen(page, 'mgr1')).replace(/\s/g, '');
@@ -22,7 +20,9 @@ it('a wrapped command stays intact after a reload on a phone, in the past, and i
 	const page = await site.open('#/lesson/first-swarm', PHONE);
 	await showTerminal(page);
 	await expect.poll(() => joined(page)).toBe(prompts(''));
-	for (const key of `${LINE}\r${LINE}`) await page.evaluate((text) => window.swarmlab.type(text), key);
+	await page.evaluate(async (keys) => {
+		for (const key of keys) await window.swarmlab.type(key);
+	}, `${LINE}\r${LINE}`);
 	await expect.poll(() => joined(page)).toBe(prompts(LINE, LINE));
 	expect((await screen(page, 'mgr1')).split('\n').length).toBeGreaterThan(4);
 

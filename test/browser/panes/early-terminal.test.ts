@@ -87,7 +87,7 @@ it.each(browsers('Chromium'))('runs what was typed while it was loading, in %s',
 	}
 });
 
-it("doesn't take over while an input method is composing", { tags: 'full' }, async () => {
+it("doesn't take over while an input method is composing", async () => {
 	hold();
 	const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
@@ -107,32 +107,28 @@ it("doesn't take over while an input method is composing", { tags: 'full' }, asy
 	await expect.poll(() => page.evaluate(screen)).toMatch(/\$ echo 你好\n你好\n/);
 });
 
-it(
-	'leaves the focus where it is, and lets Tab and Esc Esc Tab pass as the live terminal does',
-	{ tags: 'full' },
-	async () => {
-		hold();
-		const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'zh-CN' });
-		context.setDefaultTimeout(WAIT_TIMEOUT_MS);
-		const page = await context.newPage();
-		await page.goto(`${origin()}/${LESSON}`);
-		const input = page.getByRole('textbox', { name: 'mgr1 的终端' });
-		await input.waitFor();
-		await input.focus();
-		await page.keyboard.type('docker swarm inn');
-		await page.keyboard.press('Backspace');
-		await page.keyboard.press('Tab');
-		expect(await input.evaluate((element) => element === document.activeElement)).toBe(true);
-		for (const key of ['Escape', 'Escape', 'Tab']) await page.keyboard.press(key);
-		expect(await input.evaluate((element) => element === document.activeElement)).toBe(false);
-		release();
-		await expect.poll(() => page.evaluate(() => window.swarmlab?.screen?.())).toMatch(/\$ docker swarm init$/);
-		await page.waitForSelector('.first-screen', { state: 'detached' });
-		expect(await page.evaluate(hasFocus)).toBe(false);
-	}
-);
+it('leaves the focus where it is, and lets Tab and Esc Esc Tab pass as the live terminal does', async () => {
+	hold();
+	const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'zh-CN' });
+	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
+	const page = await context.newPage();
+	await page.goto(`${origin()}/${LESSON}`);
+	const input = page.getByRole('textbox', { name: 'mgr1 的终端' });
+	await input.waitFor();
+	await input.focus();
+	await page.keyboard.type('docker swarm inn');
+	await page.keyboard.press('Backspace');
+	await page.keyboard.press('Tab');
+	expect(await input.evaluate((element) => element === document.activeElement)).toBe(true);
+	for (const key of ['Escape', 'Escape', 'Tab']) await page.keyboard.press(key);
+	expect(await input.evaluate((element) => element === document.activeElement)).toBe(false);
+	release();
+	await expect.poll(() => page.evaluate(() => window.swarmlab?.screen?.())).toMatch(/\$ docker swarm init$/);
+	await page.waitForSelector('.first-screen', { state: 'detached' });
+	expect(await page.evaluate(hasFocus)).toBe(false);
+});
 
-it.each(['#/lesson/first-swarm', '#/sandbox'])('also accepts early typing at %s', { tags: 'full' }, async (address) => {
+it.each(['#/lesson/first-swarm', '#/sandbox'])('also accepts early typing at %s', async (address) => {
 	hold();
 	const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);

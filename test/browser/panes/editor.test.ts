@@ -9,7 +9,7 @@ import { waitForFrames } from '../support/waits.ts';
 import { trackWorkerCalls } from '../support/worker.ts';
 
 const site = useSite().withoutMotion();
-const LESSON = '#/lesson/first-swarm/scale';
+const LESSON = '#/lesson/first-swarm';
 const STACK = 'services:\n  site:\n    image: nginx\n    deploy:\n      replicas: 2';
 
 const hasText = (page: Page, text: string): Promise<void> =>
@@ -20,7 +20,7 @@ const inText = (page: Page): Promise<void> => page.locator('#editor .cm-content:
 
 describe('the editor', () => {
 	it('writes a stack with the keyboard, and its edits are inputs like any other', async () => {
-		const page = await site.open(LESSON);
+		const page = await site.open(`${LESSON}/scale`);
 		const { keyboard } = page;
 		const problems = page.getByRole('list', { name: en.problems });
 		await page.locator('#lesson h1, #lesson h2').first().click();
@@ -95,7 +95,7 @@ describe('the editor', () => {
 		expect([await textOf(download), await printed(page, 'cat compose.yaml')]).toEqual(['# past!', '# past!']);
 	});
 
-	it('can be closed while a file is being checked', { tags: 'full' }, async () => {
+	it('can be closed while a file is being checked', async () => {
 		const page = await site.open(LESSON);
 		const { promise: held, resolve: release } = Promise.withResolvers<void>();
 		await page.context().route('**/sim-check-*.js', (route) => held.then(() => route.continue()));
@@ -115,7 +115,7 @@ describe('the editor', () => {
 	});
 
 	it("has Vim's keys for `vi`, also through ssh and after a reload", async () => {
-		const page = await site.open('#/lesson/first-swarm');
+		const page = await site.open(LESSON);
 		const { keyboard } = page;
 		const vim = async (typed: string, command: string): Promise<void> => {
 			await inText(page);
@@ -146,7 +146,7 @@ describe('the editor', () => {
 		expect(await saved()).toBe(`${STACK}\n`);
 	});
 
-	it('takes a file from Windows on a phone, and says in Chinese what is wrong with it', { tags: 'full' }, async () => {
+	it('takes a file from Windows on a phone, and says in Chinese what is wrong with it', async () => {
 		const page = await site.open(LESSON, {
 			viewport: { width: 390, height: 844 },
 			hasTouch: true,

@@ -2,23 +2,20 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Page } from 'playwright';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { givenFiles } from '../../../src/languages/en/page/file-import.ts';
-import { enterTerminal, prompted, startSandbox, typeLine, useSite } from '../support/site.ts';
+import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
 
 const STACK =
 	'services:\r\n  web:\r\n    image: nginx\r\n    configs: [page]\r\nconfigs:\r\n  page:\r\n    file: ./page.html\r\n';
-const shows = (page: Page, machine: string, text: RegExp): Promise<unknown> =>
-	expect.poll(() => page.evaluate((name) => window.swarmlab.screen(name), machine)).toMatch(text);
 
 describe('files', () => {
-	it("dropped on a terminal are saved in its directory, and the stack's command is typed but not run", async () => {
+	it("that are dropped on a terminal or chosen by keyboard are saved in its directory, and the stack's command is typed", async () => {
 		const page = await site.open('#/sandbox');
-		await startSandbox(page, 1, 1);
+		await startSandbox(page, 1, 0);
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'mkdir site; cd site');
 		await prompted(page, 'mgr1');
@@ -36,9 +33,21 @@ describe('files', () => {
 		).toBe('docker-compose.yml\npage.html\n');
 		await page.keyboard.press('Enter');
 		await shows(page, 'mgr1', /Creating service app_web/);
+
+		await prompted(page, 'mgr1');
+		const choose = async (name: string, content: Buffer): Promise<void> => {
+			await page.getByRole('button', { name: en.terminal.menu }).press('Enter');
+			const button = page.getByRole('menuitem', { name: en.terminal.addFiles });
+			const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button.press('Enter')]);
+			await chooser.setFiles([{ name, mimeType: '', buffer: content }]);
+		};
+		await choose('picture.yml', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13]));
+		await page.getByText(givenFiles.notText('picture.yml')).waitFor();
+		await choose('voting.yml', Buffer.from(STACK));
+		await shows(page, 'mgr1', /\$ docker stack deploy -c voting\.yml voting$/);
 	});
 
-	it('in a folder keep their paths, and the page lists the skipped ones', { tags: 'full' }, async () => {
+	it('in a folder keep their paths, and the page lists the skipped ones', async () => {
 		const top = mkdtempSync(join(tmpdir(), 'swarmlab-folder-'));
 		onTestFinished(() => rmSync(top, { recursive: true }));
 		const files = {
@@ -65,21 +74,5 @@ describe('files', () => {
 		await page.getByText(givenFiles.leftOut(['.git', 'my app/web/logo.png'], 0)).waitFor();
 		const { stdout } = await page.evaluate(() => window.swarmlab.run("cd 'my app'; find . -type f | sort"));
 		expect(stdout).toBe('./.env\n./stack.yml\n./web/conf/site.conf\n');
-	});
-
-	it('can be chosen with the keyboard, and a problem is explained', { tags: 'full' }, async () => {
-		const page = await site.open('#/sandbox');
-		await startSandbox(page, 1, 0);
-		await enterTerminal(page, 'mgr1');
-		const choose = async (name: string, content: Buffer): Promise<void> => {
-			await page.getByRole('button', { name: en.terminal.menu }).press('Enter');
-			const button = page.getByRole('menuitem', { name: en.terminal.addFiles });
-			const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button.press('Enter')]);
-			await chooser.setFiles([{ name, mimeType: '', buffer: content }]);
-		};
-		await choose('picture.yml', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13]));
-		await page.getByText(givenFiles.notText('picture.yml')).waitFor();
-		await choose('voting.yml', Buffer.from(STACK));
-		await shows(page, 'mgr1', /\$ docker stack deploy -c voting\.yml voting$/);
 	});
 });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
 import { PHONE, showPane, TABLET } from '../support/touch.ts';
-import { waitVirtual } from '../support/waits.ts';
+import { pauseClock, waitVirtual } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -39,57 +39,56 @@ function cursorAt(page: Page): Promise<number> {
 	});
 }
 
-describe('Ctrl-C', () => {
-	it('interrupts a busy loop', { tags: 'full' }, async () => {
-		const page = await atPrompt();
-		await typeLine(page, 'while true; do :; done');
-		await waitVirtual(page, 700);
-		await interrupt(page);
-		await typeLine(page, 'echo alive');
-		await shows(page, 'pi6', /^alive$/m);
-	});
+it('Ctrl-C discards a half-typed line, and interrupts a busy loop and a flood of output', async () => {
+	const page = await atPrompt();
+	await page.keyboard.type('docker swarm in');
+	await page.keyboard.press('Control+c');
+	await typeLine(page, 'echo $?');
+	await shows(page, 'pi6', /docker swarm in\^C\nroot@pi6 \$ echo \$\?\n130\n/);
 
-	it('interrupts a flood of output', async () => {
-		const page = await atPrompt();
-		await typeLine(page, 'yes swarm');
-		await expect.poll(() => screen(page, 'pi6')).toMatch(/swarm\nswarm\nswarm/);
-		await waitVirtual(page, 1500);
-		await interrupt(page);
-		await typeLine(page, 'clear');
-		await typeLine(page, 'echo alive');
-		await shows(page, 'pi6', /^alive$/m);
-	});
+	await typeLine(page, 'echo loo""ping; while true; do :; done');
+	await shows(page, 'pi6', /^looping$/m);
+	await waitVirtual(page, 300);
+	await interrupt(page);
 
-	it('interrupts a flood of output at 100× speed', { tags: 'full' }, async () => {
-		const page = await atPrompt();
-		await page.evaluate(() => window.swarmlab.speed(100));
-		await typeLine(page, 'yes swarm');
-		await shows(page, 'pi6', /swarm\nswarm\nswarm/);
+	for (const speed of [1, 100]) {
+		await page.evaluate((factor) => window.swarmlab.speed(factor), speed);
+		await typeLine(page, `yes ${speed}x`);
+		await shows(page, 'pi6', `${speed}x\n`.repeat(3));
 		await waitVirtual(page, 1000);
 		await interrupt(page);
-	});
+	}
+	await page.evaluate(() => window.swarmlab.speed(1));
+	await typeLine(page, 'clear; echo alive');
+	await shows(page, 'pi6', /^alive$/m);
+});
 
-	it('discards a half-typed line, and sets the exit code to 130', async () => {
-		const page = await atPrompt();
-		await page.keyboard.type('docker swarm in');
-		await page.keyboard.press('Control+c');
-		await typeLine(page, 'echo $?');
-		await shows(page, 'pi6', /docker swarm in\^C\nroot@pi6 \$ echo \$\?\n130\n/);
-	});
+it('a hidden terminal keeps its content, and its tab says when there is new output', async () => {
+	const page = await atPrompt();
+	// The output must not arrive before the other terminal is open.
+	await pauseClock(page);
+	await typeLine(page, 'sleep 1; echo six');
+	await enterTerminal(page, 'pi1');
+	await page.evaluate(() => window.swarmlab.play());
+	await typeLine(page, 'echo one');
+	await expect.poll(() => screen(page, 'pi1')).toBe('root@pi1 $ echo one\none\nroot@pi1 $');
+	const tab = page.locator('[role=tab][data-machine=pi6]');
+	await expect.poll(() => tab.getAttribute('aria-label')).toBe('pi6, new output');
+	await expect.poll(() => screen(page, 'pi6')).toBe('root@pi6 $ sleep 1; echo six\nsix\nroot@pi6 $');
+	await tab.click();
+	await expect.poll(() => tab.getAttribute('aria-label')).toBe('pi6');
 });
 
 describe('typing', () => {
-	it('pastes several lines without running them until Enter', { tags: 'full' }, async () => {
+	it('passes on every key, and completes commands, flags and names by Tab', async () => {
 		const page = await atPrompt();
-		await paste(page, 'for i in 1 2 3\ndo\n  echo line $i\ndone');
-		await shows(page, 'pi6', /for i in 1 2 3\n[^]*done$/);
-		expect(await screen(page, 'pi6')).not.toContain('line 1');
+		const printable = String.fromCharCode(...Array.from({ length: 94 }, (_, i) => 33 + i)).replace("'", '');
+		await page.keyboard.type(`echo '${printable}'`);
+		// Esc doesn't swallow the Enter after it.
+		await page.keyboard.press('Escape');
 		await page.keyboard.press('Enter');
-		await shows(page, 'pi6', /line 1\nline 2\nline 3\nroot@pi6 \$$/);
-	});
+		await shows(page, 'pi6', `\n${printable}\nroot@pi6 $`);
 
-	it('completes commands, flags and names by Tab', async () => {
-		const page = await atPrompt();
 		await page.keyboard.type('docker swarm ini');
 		await page.keyboard.press('Tab');
 		await shows(page, 'pi6', /docker swarm init$/);
@@ -108,7 +107,7 @@ describe('typing', () => {
 		await shows(page, 'pi6', /docker node inspect pi6$/);
 	});
 
-	it('positions the cursor correctly among wide characters', { tags: 'full' }, async () => {
+	it("positions the cursor among wide characters, and leaves an input method's Esc alone", async () => {
 		const page = await atPrompt();
 		const column = (wanted: number) =>
 			expect.poll(async () => Math.round(((await cursorAt(page)) / cell) * 10) / 10).toBe(wanted);
@@ -132,75 +131,72 @@ describe('typing', () => {
 		await enterTerminal(page, 'pi6');
 		await page.keyboard.insertText('echo 蜂群');
 		await shows(page, 'pi6', /^root@pi6 \$ echo 蜂群$/m);
+
+		// If the shell got the Esc, it would read the next letter as Alt+D.
+		await page.evaluate(() => {
+			for (const init of [{ isComposing: true }, { keyCode: 229 }])
+				document.activeElement!.dispatchEvent(
+					new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true, ...init })
+				);
+		});
+		await page.keyboard.type('dd');
+		await shows(page, 'pi6', /echo 蜂群dd$/);
 	});
 
-	it(
-		'explains a full-width sign from an input method, and replaces it in the whole line',
-		{ tags: 'full' },
-		async () => {
-			const page = await atPrompt();
-			const note = page.locator('#terminal .punctuation');
-			await page.keyboard.type('echo web');
-			await page.keyboard.insertText('＝');
-			await expect.poll(() => note.textContent()).toContain('needs = instead of the full-width ＝');
-			await page.keyboard.press('Backspace');
-			await note.waitFor({ state: 'detached' });
-			await page.keyboard.insertText('＝');
-			await page.keyboard.type('5');
-			await shows(page, 'pi6', /web＝5$/);
-			await page.keyboard.press('Enter');
-			await prompted(page, 'pi6');
-			await note.getByRole('button', { name: en.terminal.fixPunctuation }).click();
-			await shows(page, 'pi6', /\$ echo web=5$/);
+	it('explains a full-width sign from an input method, and replaces it in the whole line', async () => {
+		const page = await atPrompt();
+		const note = page.locator('#terminal .punctuation');
+		await page.keyboard.type('echo web');
+		await page.keyboard.insertText('＝');
+		await expect.poll(() => note.textContent()).toContain('needs = instead of the full-width ＝');
+		await page.keyboard.press('Backspace');
+		await note.waitFor({ state: 'detached' });
+		await page.keyboard.insertText('＝');
+		await page.keyboard.type('5');
+		await shows(page, 'pi6', /web＝5$/);
+		await page.keyboard.press('Enter');
+		await prompted(page, 'pi6');
+		await note.getByRole('button', { name: en.terminal.fixPunctuation }).click();
+		await shows(page, 'pi6', /\$ echo web=5$/);
 
-			// The list of shortcuts opens scrolled to the top, even if it doesn't fit.
-			await page.setViewportSize({ width: 700, height: 500 });
-			await page.locator('#lesson').press('Alt+?');
-			await page.getByRole('dialog').getByText('Shift+← →').waitFor();
-			const scrolling = await page
-				.getByRole('dialog')
-				.evaluate((it) => [it.scrollTop, it.scrollHeight > it.clientHeight]);
-			expect(scrolling).toEqual([0, true]);
-		}
-	);
+		// The list of shortcuts opens scrolled to the top, even if it doesn't fit.
+		await page.setViewportSize({ width: 700, height: 500 });
+		await page.locator('#lesson').press('Alt+?');
+		await page.getByRole('dialog').getByText('Shift+← →').waitFor();
+		const scrolling = await page
+			.getByRole('dialog')
+			.evaluate((it) => [it.scrollTop, it.scrollHeight > it.clientHeight]);
+		expect(scrolling).toEqual([0, true]);
+	});
 
-	it(
-		"shows bash's error for a pasted prompt or an invisible character, and offers a fix",
-		{ tags: 'full' },
-		async () => {
-			const page = await atPrompt();
-			const fix = page.locator('#terminal .punctuation').getByRole('button', { name: en.terminal.fixPunctuation });
-			const paste = (text: string) =>
-				page.locator('.xterm textarea:focus').evaluate((field, pasted) => {
-					const clipboardData = new DataTransfer();
-					clipboardData.setData('text/plain', pasted);
-					field.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
-				}, text);
-			await paste('$ echo one');
-			await page.keyboard.press('Enter');
-			await shows(page, 'pi6', /\$: command not found\nroot@pi6 \$$/);
-			await expect.poll(() => page.locator('#terminal .punctuation').textContent()).toContain(en.terminal.prompt('$'));
+	it('pastes several lines without running them, and offers to fix a pasted prompt or an invisible character', async () => {
+		const page = await atPrompt();
+		await paste(page, 'for i in 1 2 3\ndo\n  echo line $i\ndone');
+		await shows(page, 'pi6', /for i in 1 2 3\n[^]*done$/);
+		expect(await screen(page, 'pi6')).not.toContain('line 1');
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /line 1\nline 2\nline 3\nroot@pi6 \$$/);
+
+		const note = page.locator('#terminal .punctuation');
+		const fix = note.getByRole('button', { name: en.terminal.fixPunctuation });
+		await paste(page, '$ echo one');
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /\$: command not found\nroot@pi6 \$$/);
+		await expect.poll(() => note.textContent()).toContain(en.terminal.prompt('$'));
+		await fix.click();
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /^one\nroot@pi6 \$$/m);
+		for (const [i, pasted] of ['\ufeffecho 0', 'root@pi6 $ echo –n\nroot@pi6 $ echo 1'].entries()) {
+			await paste(page, pasted);
+			await shows(page, 'pi6', new RegExp(`${i}$`));
 			await fix.click();
 			await page.keyboard.press('Enter');
-			await shows(page, 'pi6', /^one\nroot@pi6 \$$/m);
-			for (const [i, pasted] of [
-				'\ufeffecho 0',
-				'\u200eecho 1',
-				'ec\u00adho 2',
-				'echo "3”',
-				'root@pi6 $ echo –n\nroot@pi6 $ echo 4'
-			].entries()) {
-				await paste(pasted);
-				await shows(page, 'pi6', new RegExp(`${i}”?$`));
-				await fix.click();
-				await page.keyboard.press('Enter');
-				await shows(page, 'pi6', new RegExp(`\\n${i}\\nroot@pi6 \\$$`));
-			}
+			await shows(page, 'pi6', new RegExp(`\\n${i}\\nroot@pi6 \\$$`));
 		}
-	);
+	});
 });
 
-it("a phone's input box offers completions and the learner's own commands as editable text", async () => {
+it("a phone's input box offers completions and the learner's own commands as editable text, and undoes smart quotes", async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/before', PHONE);
 	await showPane(page, 'terminal');
 	const field = page.locator('.line textarea');
@@ -235,6 +231,12 @@ it("a phone's input box offers completions and the learner's own commands as edi
 	await press(en.terminal.send);
 	await shows(page, 'pi6', /\$ echo web=6\nweb=6\nroot@pi6 \$$/);
 	await holds('');
+
+	await field.tap();
+	await page.keyboard.insertText('docker ps —format “{{.Names}}”');
+	await holds('docker ps --format "{{.Names}}"');
+	for (const [name, value] of Object.entries({ autocapitalize: 'none', autocorrect: 'off', spellcheck: 'false' }))
+		expect(await field.getAttribute(name), name).toBe(value);
 });
 
 it("a phone's card runs on one tap and shows its result, or opens its command for editing", async () => {

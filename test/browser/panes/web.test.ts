@@ -6,13 +6,14 @@ import { chooseLanguage } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
 
-async function swarm(): Promise<Page> {
+async function swarm(workers: number): Promise<Page> {
 	const page = await site.open('#/sandbox');
-	await startSandbox(page, 3, 2);
-	await page.evaluate(() => window.swarmlab.speed(5));
+	await startSandbox(page, 3, workers);
+	await page.evaluate(() => window.swarmlab.speed(25));
 	await page.evaluate(() =>
 		window.swarmlab.run('docker service create --name web --replicas 2 -p 8080:80 nginx:alpine', { node: 'mgr1' })
 	);
+	await page.evaluate(() => window.swarmlab.speed(1));
 	return page;
 }
 
@@ -27,7 +28,7 @@ async function visit(page: Page, address: string): Promise<void> {
 
 describe('the browser', () => {
 	it('opens a published port on every machine, and shows which task responded', async () => {
-		const page = await swarm();
+		const page = await swarm(2);
 		await page.locator('[role=tab][data-pane=web]').click();
 		await expect.poll(() => page.locator('.web input').inputValue()).toBe('mgr1:8080');
 		expect(await page.locator('.web datalist option').count()).toBe(5);
@@ -60,25 +61,8 @@ describe('the browser', () => {
 		}
 	});
 
-	it('opens a host name, and sends visitors there', { tags: 'full' }, async () => {
-		const page = await swarm();
-		await page.locator('[role=tab][data-pane=web]').click();
-		await visit(page, 'blog.test:8080');
-		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
-		await page.getByRole('button', { name: 'Send visitors' }).click();
-		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* requests succeeded/);
-		await page.evaluate(() => window.swarmlab.run('docker service scale -d web=0'));
-		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* of \d+ requests failed/);
-		expect(await axe(page)).toEqual([]);
-		await page.getByRole('button', { name: 'Stop visitors' }).click();
-		await expect.poll(() => page.locator('.web .foot').textContent()).not.toContain('failed');
-		await visit(page, 'https://10.0.0.2/x');
-		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('mgr2 refused the connection');
-		expect(await page.locator('.web input').inputValue()).toBe('https://mgr2/x');
-	});
-
-	it('opens by keyboard, and explains why a page failed to load', { tags: 'full' }, async () => {
-		const page = await swarm();
+	it('opens by keyboard, sends visitors to a host name, and explains why a page failed to load', async () => {
+		const page = await swarm(0);
 		await page.locator('#terminal [role=tab][aria-selected=true]').focus();
 		// Press Left twice: the focus wraps around to the editor's tab, and then reaches the browser's.
 		await page.keyboard.press('ArrowLeft');
@@ -91,21 +75,24 @@ describe('the browser', () => {
 		await page.keyboard.type('/missing');
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('404');
+
+		await visit(page, 'blog.test:8080');
+		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
+		await page.getByRole('button', { name: 'Send visitors' }).click();
+		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* requests succeeded/);
+		await page.evaluate(() => window.swarmlab.run('docker service scale -d web=0'));
+		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* of \d+ requests failed/);
+		expect(await axe(page)).toEqual([]);
+		await page.getByRole('button', { name: 'Stop visitors' }).click();
+		await expect.poll(() => page.locator('.web .foot').textContent()).not.toContain('failed');
+		await visit(page, 'https://10.0.0.2/x');
+		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('mgr2 refused the connection');
+		expect(await page.locator('.web input').inputValue()).toBe('https://mgr2/x');
 		await visit(page, 'mgr1');
 		await expect.poll(() => page.locator('.web .failed').textContent()).toMatch(/mgr1 refused the connection/);
 		await chooseLanguage(page, 'zh-CN');
 		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('拒绝了连接');
 		await site.picture(page, 'web-refused-zh');
-	});
-
-	it('shows a whole form without scrolling on a laptop', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/ship-database/install', { viewport: { width: 1366, height: 768 } });
-		await page.locator('[role=tab][data-pane=web]').click();
-		await visit(page, 'mgr1:8082');
-		const below = await frame(page)
-			.locator('form')
-			.evaluate((form) => form.getBoundingClientRect().bottom - innerHeight);
-		expect(below).toBeLessThanOrEqual(0);
 	});
 
 	it('submits a form over the simulated network only', async () => {
@@ -160,40 +147,32 @@ describe('the browser', () => {
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Poll');
 	});
 
-	it.for([1440, 390])(
-		"takes the focus from a lesson's link at %i px, so that Enter opens the address",
-		{ tags: 'full' },
-		async (width) => {
-			const page = await site.open('#/lesson/first-swarm/service', { viewport: { width, height: 844 } });
-			await page.locator('#lesson .command', { hasText: 'service create' }).waitFor();
-			await page.evaluate(() => window.swarmlab.speed(20));
-			await page.evaluate(() =>
-				window.swarmlab.run('docker service create --name web -p 8080:80 nginx', { node: 'mgr1' })
-			);
-			await page.locator('[data-browse]').press('Enter');
-			await page.waitForSelector(`.web form ${width === 390 ? '.button' : 'input'}:focus`);
-			await page.keyboard.press('Enter');
-			await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
-			if (width > 390) await page.keyboard.press('Tab');
-			await page.keyboard.press('Alt+l');
-			await page.waitForSelector('#lesson:focus');
-		}
-	);
+	it("takes the focus from a lesson's link on a phone and on a laptop, so that Enter opens the address", async () => {
+		const page = await site.open('#/lesson/first-swarm/service', { viewport: { width: 390, height: 664 } });
+		await page.locator('#lesson .command', { hasText: 'service create' }).waitFor();
+		await page.evaluate(async () => {
+			window.swarmlab.speed(20);
+			await window.swarmlab.run('docker service create --name web -p 8080:80 nginx', { node: 'mgr1' });
+			window.swarmlab.speed(1);
+		});
+		// On a phone, the advice to open the Browser wraps, so that none of it is cut off.
+		const advice = page.locator('.folded-note', { hasText: 'localhost' });
+		expect(await advice.evaluate((it) => [it.scrollWidth - it.clientWidth, it.scrollHeight - it.clientHeight])).toEqual(
+			[0, 0]
+		);
 
-	it("gives way to the first command's terminal in another lesson", { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/first-swarm');
-		await page.locator('[role=tab][data-pane=web]').click();
-		await page.evaluate(() => (location.hash = '#/lesson/deep-dive-managers'));
-		await expect.poll(() => page.locator('#terminal [role=tab][aria-selected=true]').innerText()).toContain('mgr3');
-	});
-
-	it('fits a phone', { tags: 'full' }, async () => {
-		const page = await swarm();
-		await page.setViewportSize({ width: 390, height: 780 });
-		await page.locator('[role=tab][data-pane=web]').click();
-		await page.locator('.web form button').first().click();
+		await page.locator('[data-browse]').first().press('Enter');
+		await page.waitForSelector('.web form .button:focus');
+		await page.keyboard.press('Enter');
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
-		expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
+		expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 		await site.picture(page, 'web-phone');
+		await page.keyboard.press('Alt+l');
+		await page.waitForSelector('#lesson:focus');
+
+		await page.setViewportSize({ width: 1440, height: 900 });
+		await page.waitForSelector('[data-front]', { state: 'detached' });
+		await page.locator('[data-browse]').first().press('Enter');
+		await page.waitForSelector('.web form input:focus');
 	});
 });

@@ -5,11 +5,27 @@ import { axe, enterTerminal, prompted, screen, shows, typeLine, useSite } from '
 
 const site = useSite().withoutMotion();
 
-it("a terminal that widens for a table doesn't break the row that's being printed", { tags: 'full' }, async () => {
+it('a terminal widens for a table without breaking a row, shrinks back, and tells the machine its width', async () => {
 	const page = await site.open('#/lesson/first-swarm');
-	const line = "printf 'ID       ERROR\\nabc      %0160d' 7; sleep 2; printf '%0110d\\n' 8";
-	await page.evaluate((keys) => window.swarmlab.type(keys, { node: 'mgr1' }), `${line}\r`);
-	await expect.poll(() => screen(page, 'mgr1')).toMatch(/^abc {6}0{159}70{109}8$/m);
+	const type = (line: string) => page.evaluate((keys) => window.swarmlab.type(keys, { node: 'mgr1' }), `${line}\r`);
+	async function columns(): Promise<number> {
+		await type('stty size');
+		await shows(page, 'mgr1', /stty size\n\d+ \d+\nroot@mgr1 \$$/);
+		return Number(/(\d+)\n.*$/.exec(await screen(page, 'mgr1'))![1]);
+	}
+	const drawnWidth = () => page.locator('.xterm-screen').evaluate((cells) => cells.getBoundingClientRect().width);
+	await prompted(page, 'mgr1');
+	const [before, width] = [await columns(), await drawnWidth()];
+
+	await type("clear; printf 'ID       ERROR\\nabc      %0160d' 7; sleep 1; printf '%0110d\\n' 8");
+	await shows(page, 'mgr1', /^abc {6}0{159}70{109}8\nroot@mgr1 \$$/m);
+	const wide = await columns();
+	expect(wide).toBeGreaterThanOrEqual(279);
+	expect((await drawnWidth()) / wide).toBeCloseTo(width / before, 1);
+
+	await type('clear');
+	await expect.poll(drawnWidth).toBe(width);
+	expect(await columns()).toBe(before);
 });
 
 const scrolled = (page: Page): Promise<number> => page.locator('.place > .terminal').evaluate((it) => it.scrollLeft);
@@ -77,42 +93,36 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	}
 });
 
-it(
-	"scrolls by touch in a phone's terminal, keeps the names in view, and says how many lines follow",
-	{ tags: 'full' },
-	async () => {
-		const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
-		const page = await site.open('#/lesson/first-swarm', phone);
-		const command = page.locator('#lesson .command .body').first();
-		await command.tap();
-		await page.locator('#lesson .command .check').waitFor();
-		await page.locator('#lesson .all-output').tap();
-		await expect.poll(() => page.locator('[data-way=down]').innerText()).toMatch(/^\d+ more lines?$/);
-		expect(await isInView(page, 'Swarm initialized')).toBe(true);
-		await page.locator('[data-way=down]').tap();
-		await page.locator('[data-way=down]').waitFor({ state: 'detached' });
+it("scrolls by touch in a phone's terminal, keeps the names in view, and says how many lines follow", async () => {
+	const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+	const page = await site.open('#/lesson/first-swarm', phone);
+	const command = page.locator('#lesson .command .body').first();
+	await command.tap();
+	await page.locator('#lesson .command .check').waitFor();
+	await page.locator('#lesson .all-output').tap();
+	await expect.poll(() => page.locator('[data-way=down]').innerText()).toMatch(/^\d+ more lines?$/);
+	expect(await isInView(page, 'Swarm initialized')).toBe(true);
+	await page.locator('[data-way=down]').tap();
+	await page.locator('[data-way=down]').waitFor({ state: 'detached' });
 
-		await page.evaluate(() => window.swarmlab.type('clear; docker node ls\r'));
-		await expect.poll(() => isInView(page, 'Leader')).toBe(true);
-		await page.locator('[data-way=left]').tap();
-		await page.evaluate(() => window.swarmlab.type(' '));
-		await expect.poll(() => page.locator('[data-way=right]').textContent()).toContain('AVAILABILITY');
-		expect(await page.locator('.kept-column').count()).toBe(0);
-		const { y } = (await page.locator('#terminal .place').boundingBox())!;
-		const finger = await page.context().newCDPSession(page);
-		await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 370, y: y + 20 }] });
-		for (let x = 350; x > 10; x -= 20)
-			await finger.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y: y + 20 }] });
-		await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-		const kept = async (): Promise<string[]> =>
-			(await page.locator('.kept-column .cell').allTextContents()).map((text) => text.trim());
-		await expect.poll(kept).toEqual(['HOSTNAME', 'mgr1']);
+	await page.evaluate(() => window.swarmlab.type('clear; docker node ls\r'));
+	await expect.poll(() => isInView(page, 'Leader')).toBe(true);
+	await page.locator('[data-way=left]').tap();
+	await page.evaluate(() => window.swarmlab.type(' '));
+	await expect.poll(() => page.locator('[data-way=right]').textContent()).toContain('AVAILABILITY');
+	expect(await page.locator('.kept-column').count()).toBe(0);
+	const { y } = (await page.locator('#terminal .place').boundingBox())!;
+	const finger = await page.context().newCDPSession(page);
+	await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 370, y: y + 20 }] });
+	for (let x = 350; x > 10; x -= 20)
+		await finger.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y: y + 20 }] });
+	await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+	const kept = async (): Promise<string[]> =>
+		(await page.locator('.kept-column .cell').allTextContents()).map((text) => text.trim());
+	await expect.poll(kept).toEqual(['HOSTNAME', 'mgr1']);
 
-		// An error message wraps even after a wide table, and the page warns about the full-width colon (：).
-		await page.evaluate(() => window.swarmlab.type('docker service create -p 7000：7000 nginx\r'));
-		await page.locator('.punctuation').waitFor();
-		await expect
-			.poll(() => page.locator('.place > .terminal').evaluate((it) => it.scrollWidth - it.clientWidth))
-			.toBe(0);
-	}
-);
+	// An error message wraps even after a wide table, and the page warns about the full-width colon (：).
+	await page.evaluate(() => window.swarmlab.type('docker service create -p 7000：7000 nginx\r'));
+	await page.locator('.punctuation').waitFor();
+	await expect.poll(() => page.locator('.place > .terminal').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});
