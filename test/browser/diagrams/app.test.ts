@@ -38,9 +38,16 @@ it('opens the App diagram by shortcut, shows where requests fail, collapses a st
 	expect(await page.locator('.focus .text-view').textContent()).toContain('From shop_blog to shop_db: Login refused');
 });
 
-it.each(['app', 'ingress'] as const)('%s keeps counting while all requests succeed', { tags: 'full' }, async (name) => {
-	const page = await site.open('#/lesson/first-swarm/scale');
-	await chooseDiagram(page, name);
+it('the App and Ingress diagrams keep counting while all requests succeed', async () => {
+	const page = await site.open('#/lesson/first-swarm/scale', { reducedMotion: 'reduce' });
 	await page.evaluate(() => window.swarmlab.run('visitors 8080'));
-	await expect.poll(() => page.locator('#diagram [role=tabpanel]').textContent()).toMatch(/1\d requests/);
+	const counted = async (): Promise<number> =>
+		Number(/(\d+) requests/.exec((await page.locator('#diagram [role=tabpanel]').textContent())!)?.[1] ?? 0);
+	for (const name of ['app', 'ingress'] as const) {
+		await chooseDiagram(page, name);
+		await page.waitForSelector(`.focus .${name}`);
+		await expect.poll(counted, { message: name }).toBeGreaterThan(0);
+		const first = await counted();
+		await expect.poll(counted, { message: name }).toBeGreaterThan(first + 2);
+	}
 });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { startSandbox, useSite } from '../support/site.ts';
-import { dragFinger, showPane } from '../support/touch.ts';
+import { dragFinger, PHONE, showPane } from '../support/touch.ts';
 import { waitForAnimations } from '../support/waits.ts';
 import { chooseDiagram, fromMore } from '../support/workspace.ts';
 
@@ -48,7 +48,7 @@ async function choose(page: Page, machine: string, ...rows: string[]): Promise<v
 }
 
 describe('the network', () => {
-	it('is cut by a line drawn with the mouse, once the two sides are confirmed', async () => {
+	it('is cut by a line drawn with the mouse once the sides are confirmed, or by sides chosen with the keyboard', async () => {
 		const page = await raft();
 		const [from, to] = await lineBelowFirst(page);
 		await page.mouse.move(from.x, from.y);
@@ -75,10 +75,9 @@ describe('the network', () => {
 		await page.keyboard.press('Enter');
 		await page.waitForSelector('.focus [data-side=B]');
 		expect(await faults(page)).toEqual(['partition mgr1 | mgr2 mgr3 wrk1 wrk2']);
-	});
 
-	it('is cut by sides chosen with the keyboard', { tags: 'full' }, async () => {
-		const page = await raft();
+		await page.evaluate(() => window.swarmlab.fault('heal'));
+		await page.waitForSelector('.focus [data-side=B]', { state: 'detached' });
 		// The diagram is a single tab stop, and arrow keys move between its marks.
 		await page.locator('.focus svg[role=toolbar][data-drawing]').focus();
 		const here = (): Promise<string | null> =>
@@ -90,19 +89,18 @@ describe('the network', () => {
 		await page.keyboard.press('Shift+F10');
 		await page.waitForSelector('[role=menu]');
 		await page.keyboard.press('n');
-		const dialog = page.getByRole('dialog', { name: t.choose });
-		await dialog.waitFor();
-		expect(await dialog.getByRole('checkbox', { name: 'mgr2' }).isChecked()).toBe(true);
-		await dialog.getByRole('checkbox', { name: 'wrk1' }).focus();
+		const chooser = page.getByRole('dialog', { name: t.choose });
+		await chooser.waitFor();
+		expect(await chooser.getByRole('checkbox', { name: 'mgr2' }).isChecked()).toBe(true);
+		await chooser.getByRole('checkbox', { name: 'wrk1' }).focus();
 		await page.keyboard.press('Space');
-		await dialog.getByRole('button', { name: t.doSplit }).focus();
+		await chooser.getByRole('button', { name: t.doSplit }).focus();
 		await page.keyboard.press('Enter');
-		await page.waitForSelector('.focus [data-side=B]');
-		expect(await faults(page)).toEqual(['partition mgr2 wrk1 | mgr1 mgr3 wrk2']);
+		await expect.poll(async () => (await faults(page)).at(-1)).toBe('partition mgr2 wrk1 | mgr1 mgr3 wrk2');
 	});
 
-	it('is cut by a line drawn with a finger', { tags: 'full' }, async () => {
-		const page = await raft({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+	it('is cut with a finger, by drawing a line or by picking the sides', async () => {
+		const page = await raft(PHONE);
 		await fromMore(page, en.fault.cutTool);
 		await page.getByText(t.cutHint).waitFor();
 		const [from, to] = await lineBelowFirst(page);
@@ -113,33 +111,41 @@ describe('the network', () => {
 		await dialog.getByRole('button', { name: t.doSplit }).tap();
 		await page.waitForSelector('.focus [data-side=B]');
 		expect(await faults(page)).toEqual(['partition mgr1 | mgr2 mgr3 wrk1 wrk2']);
+
+		await broken(page).tap();
+		await page.getByRole('dialog', { name: t.broken }).getByRole('button', { name: t.repair }).first().tap();
+		await expect.poll(() => broken(page).count()).toBe(0);
+
+		await page.locator('.focus [data-machine=wrk1]').first().tap();
+		for (const name of [t.others, t.split]) await page.getByRole('menuitem', { name }).tap();
+		const chooser = page.getByRole('dialog', { name: t.choose });
+		await chooser.getByText('mgr3').first().tap();
+		await site.picture(page, 'fault-sides-phone');
+		await chooser.getByRole('button', { name: t.doSplit }).tap();
+		await expect.poll(async () => (await faults(page)).at(-1)).toBe('partition mgr3 wrk1 | mgr1 mgr2 wrk2');
 	});
 });
 
-it(
-	'the connection between two managers can be delayed, made lossy and cut, and then has a mark',
-	{ tags: 'full' },
-	async () => {
-		const page = await raft();
-		const link = page.locator('.focus [data-link="mgr1 mgr2"]');
-		const menu = page.getByRole('menu', { name: t.link('mgr1', 'mgr2') });
-		await choose(page, 'mgr1', t.others, t.links, 'mgr2', t.delay(200));
-		for (const row of [t.loss(30), t.cut]) {
-			await link.locator('circle').first().click();
-			await menu.getByRole('menuitem', { name: row }).click();
-			await menu.waitFor({ state: 'detached' });
-		}
-		expect(await faults(page)).toEqual(['delay mgr1-mgr2 200ms', 'drop mgr1-mgr2 30%', 'cut mgr1-mgr2']);
-		await expect.poll(() => link.getAttribute('class')).toContain('cut');
-		await site.picture(page, 'breaking-link');
+it('the connection between two managers can be delayed, made lossy and cut, and then has a mark', async () => {
+	const page = await raft();
+	const link = page.locator('.focus [data-link="mgr1 mgr2"]');
+	const menu = page.getByRole('menu', { name: t.link('mgr1', 'mgr2') });
+	await choose(page, 'mgr1', t.others, t.links, 'mgr2', t.delay(200));
+	for (const row of [t.loss(30), t.cut]) {
 		await link.locator('circle').first().click();
-		// The item that repairs the fault is listed first.
-		expect(await menu.getByRole('menuitem').first().textContent()).toContain(t.healLink);
-		await page.keyboard.press('Enter');
-		await expect.poll(() => link.count()).toBe(0);
-		await expect.poll(() => broken(page).count()).toBe(0);
+		await menu.getByRole('menuitem', { name: row }).click();
+		await menu.waitFor({ state: 'detached' });
 	}
-);
+	await expect.poll(() => faults(page)).toEqual(['delay mgr1-mgr2 200ms', 'drop mgr1-mgr2 30%', 'cut mgr1-mgr2']);
+	await expect.poll(() => link.getAttribute('class')).toContain('cut');
+	await site.picture(page, 'breaking-link');
+	await link.locator('circle').first().click();
+	// The item that repairs the fault is listed first.
+	expect(await menu.getByRole('menuitem').first().textContent()).toContain(t.healLink);
+	await page.keyboard.press('Enter');
+	await expect.poll(() => link.count()).toBe(0);
+	await expect.poll(() => broken(page).count()).toBe(0);
+});
 
 it("a machine's menu breaks disks, clocks, ports and registries, and the fault list repairs them", async () => {
 	const page = await raft();

@@ -67,7 +67,7 @@ async function chooseByKeys(
 }
 
 describe('with the keyboard alone', () => {
-	it('the menu injects each fault, and the fault list repairs it', { tags: 'full' }, async () => {
+	it('the menu injects each fault, and the fault list repairs it', async () => {
 		const page = await raft();
 		const worker = page.locator('.focus [data-mark="worker wrk1"]');
 		/** The menu items to choose, and the resulting fault. Dialogs are confirmed with their default values. */
@@ -90,7 +90,8 @@ describe('with the keyboard alone', () => {
 			[[t.others, t.more, t.registryOff], 'registry off']
 		];
 		for (const [rows, fault, hasDialog] of ways) {
-			await chooseByKeys(page, worker, ['ArrowDown'], rows);
+			await chooseByKeys(page, worker, ['ArrowDown'], []);
+			for (const name of rows) await page.getByRole('menuitem', { name }).press('Enter');
 			if (hasDialog) {
 				await page.waitForSelector('dialog[open] input:focus');
 				await page.keyboard.press('Enter');
@@ -138,51 +139,35 @@ describe('with the keyboard alone', () => {
 	});
 });
 
-it(
-	'with a finger, a failed request leads to its cause, and a waiting task to its error',
-	{ tags: 'full' },
-	async () => {
-		const page = await sandbox(PHONE);
-		const run = (command: string, node = 'mgr1'): Promise<unknown> =>
-			page.evaluate(([line, on]) => window.swarmlab.run(line!, { node: on! }), [command, node]);
-		await run(
-			'docker service create -d --name web -p 80:80 --mount src=site,dst=/usr/share/nginx/html --constraint node.hostname==wrk1 nginx'
-		);
-		await hurry(page, 20_000);
-		await run('echo mine > /var/lib/docker/volumes/site/_data/index.html', 'wrk1');
-		await run('visitors 80 --every 2s --expect mine');
-		await run('docker service update -d --constraint-rm node.hostname==wrk1 --constraint-add node.hostname==mgr2 web');
-		await hurry(page, 30_000);
-		await showPane(page, 'diagram');
-		// Later events (the task starting, requests failing) must not replace this explanation.
-		await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
-		await page.locator('.focus [data-mark^=visit]').last().tap();
-		await expect.poll(() => page.getByRole('menuitem').first().textContent()).toContain('docker service update');
-		await page.getByRole('menuitem', { name: 'left its data' }).waitFor();
-		await page.keyboard.press('Escape');
-
-		await run('docker service create -d --name stuck --constraint node.labels.db==yes nginx');
-		await page.locator('.focus [data-task][data-state=pending]').tap();
-		await page.getByRole('menuitem', { name: t.look.rows.error }).tap();
-		await expect.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1'))).toContain('no suitable node');
-	}
-);
-
-it('the network is cut with a finger by picking the sides', { tags: 'full' }, async () => {
+it('with a finger, a failed request leads to its cause, a waiting task to its error, and a machine to its terminal', async () => {
 	const page = await sandbox(PHONE);
+	const run = (command: string, node = 'mgr1'): Promise<unknown> =>
+		page.evaluate(([line, on]) => window.swarmlab.run(line!, { node: on! }), [command, node]);
+	await run(
+		'docker service create -d --name web -p 80:80 --mount src=site,dst=/usr/share/nginx/html --constraint node.hostname==wrk1 nginx'
+	);
+	await hurry(page, 20_000);
+	await run('echo mine > /var/lib/docker/volumes/site/_data/index.html', 'wrk1');
+	await run('visitors 80 --every 2s --expect mine');
+	await run('docker service update -d --constraint-rm node.hostname==wrk1 --constraint-add node.hostname==mgr2 web');
+	await hurry(page, 30_000);
 	await showPane(page, 'diagram');
-	const worker = page.locator('.focus [data-machine=wrk1]').first();
-	await worker.tap();
-	await page.getByRole('menuitem', { name: t.others }).tap();
-	await page.getByRole('menuitem', { name: t.split }).tap();
-	const dialog = page.getByRole('dialog', { name: t.choose });
-	await dialog.getByText('mgr3').first().tap();
-	await site.picture(page, 'fault-sides-phone');
-	await dialog.getByRole('button', { name: t.doSplit }).tap();
-	await expect.poll(() => faults(page)).toEqual(['partition mgr3 wrk1 | mgr1 mgr2']);
-	await broken(page).tap();
-	await page.getByRole('dialog', { name: t.broken }).getByRole('button', { name: t.repair }).first().tap();
-	await expect.poll(() => broken(page).count()).toBe(0);
+	// Later events (the task starting, requests failing) must not replace this explanation.
+	await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
+	await page.locator('.focus [data-mark^=visit]').last().tap();
+	await expect.poll(() => page.getByRole('menuitem').first().textContent()).toContain('docker service update');
+	await page.getByRole('menuitem', { name: 'left its data' }).waitFor();
+	await page.keyboard.press('Escape');
+
+	await run('docker service create -d --name stuck --constraint node.labels.db==yes nginx');
+	await page.locator('.focus [data-task][data-state=pending]').tap();
+	await page.getByRole('menuitem', { name: t.look.rows.error }).tap();
+	await expect.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1'))).toContain('no suitable node');
+
+	await showPane(page, 'diagram');
+	await page.locator('.focus [data-machine=wrk1][data-mark^=node]').tap({ position: { x: 20, y: 20 } });
+	await page.getByRole('menuitem', { name: en.fault.terminal }).tap();
+	await page.locator('[role=tab][data-machine=wrk1][aria-selected=true]').waitFor();
 });
 
 describe('a custom fault value', () => {
@@ -191,7 +176,7 @@ describe('a custom fault value', () => {
 		for (const name of [t.others, t.links, 'mgr2']) await page.getByRole('menuitem', { name }).click();
 	}
 
-	it('is typed for a connection, in milliseconds or seconds', async () => {
+	it("is typed with its unit or set by a slider, and the dialog explains the command's limits", async () => {
 		const page = await raft();
 		await openLinkMenu(page);
 		await page.getByRole('menuitem', { name: t.otherDelay }).click();
@@ -204,34 +189,38 @@ describe('a custom fault value', () => {
 		await page.keyboard.press('Enter');
 		await expect.poll(() => faults(page)).toEqual(['delay mgr1-mgr2 3s']);
 		await dialog.waitFor({ state: 'detached' });
-	});
 
-	it('has the same limits as the command, and explains them', { tags: 'full' }, async () => {
-		const page = await raft();
 		await openLinkMenu(page);
 		await page.getByRole('menuitem', { name: t.otherLoss }).click();
-		const dialog = page.getByRole('dialog', { name: t.value.title.loss });
-		const field = dialog.getByRole('textbox');
+		const loss = page.getByRole('dialog', { name: t.value.title.loss });
+		const field = loss.getByRole('textbox');
 		await field.fill('101');
 		await page.keyboard.press('Enter');
 		expect(await field.getAttribute('aria-invalid')).toBe('true');
-		expect(await dialog.locator('.error').textContent()).toContain(t.value.range(0, 100, true));
-		expect(await faults(page)).toEqual([]);
+		expect(await loss.locator('.error').textContent()).toContain(t.value.range(0, 100, true));
+		expect(await faults(page)).toHaveLength(1);
 		// The slider also works by keyboard.
-		await dialog.getByRole('slider').focus();
+		await loss.getByRole('slider').focus();
 		await page.keyboard.press('Home');
 		await page.keyboard.press('ArrowRight');
 		expect(await field.inputValue()).toBe('1');
 		await field.fill('12,5');
-		await dialog.getByRole('button', { name: t.value.cause }).click();
-		await expect.poll(() => faults(page)).toEqual(['drop mgr1-mgr2 12.5%']);
+		await loss.getByRole('button', { name: t.value.cause }).click();
+		await expect.poll(() => faults(page)).toEqual(['delay mgr1-mgr2 3s', 'drop mgr1-mgr2 12.5%']);
 	});
 
-	it('is chosen with a finger, in Chinese', { tags: 'full' }, async () => {
+	it('is chosen with a finger from a sheet that a long press opens, in Chinese', async () => {
 		const page = await sandbox({ ...PHONE, locale: 'zh-CN' });
 		await showPane(page, 'diagram');
 		const worker = page.locator('.focus [data-machine=wrk1]').first();
-		await worker.tap();
+		const touch = await page.context().newCDPSession(page);
+		const { x, y } = (await worker.boundingBox())!;
+		await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 20, y: y + 20 }] });
+		const sheet = page.getByRole('menu');
+		await sheet.waitFor();
+		await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+		const corner = () => sheet.boundingBox().then((box) => [box!.x, Math.round(box!.y + box!.height)]);
+		await expect.poll(corner).toEqual([0, PHONE.viewport.height]);
 		await page.getByRole('menuitem', { name: zh.others }).tap();
 		await page.getByRole('menuitem', { name: zh.more }).tap();
 		await page.getByRole('menuitem', { name: zh.registryOther }).tap();

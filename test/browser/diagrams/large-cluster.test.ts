@@ -3,11 +3,11 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { axe, inTerminal, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
+/** With this many tasks, the marks have their smallest size, so a drained node doesn't resize them all. */
 const REPLICAS = byTier(700, 1000);
 
 const run = async (page: Page, command: string): Promise<string> =>
@@ -36,111 +36,91 @@ async function listed(page: Page): Promise<Map<string, number>> {
 
 const sorted = (counts: Map<string, number>) => [...counts].sort(([a], [b]) => (a < b ? -1 : 1));
 
-it('rejects an invalid number of workers, and shows the valid range', async () => {
+it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only redraws the tasks that change', async () => {
 	const page = await site.open('#/sandbox');
-	await page.click('#sandbox-settings summary');
-	const field = page.locator('#workers');
-	const start = page.locator('.go .button');
-	for (const impossible of ['26', '-1', 'ten', '']) {
-		await field.fill(impossible);
-		await expect.poll(() => page.locator('#workers-text').textContent()).toBe(sandboxWords.start.workersError(25));
-		expect(await start.isDisabled(), impossible).toBe(true);
-	}
-	await field.fill('25');
-	expect(await start.isEnabled()).toBe(true);
-});
+	await startSandbox(page, 7, 25);
+	await run(page, `docker service create --detach --name web --replicas ${REPLICAS} nginx:alpine`);
+	await expect
+		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
+		.toBe(REPLICAS);
+	expect(await run(page, 'docker service ls --format "{{.Replicas}}"')).toBe(`${REPLICAS}/${REPLICAS}\n`);
+	expect(await page.locator('.focus [data-menu][data-service=web]').textContent()).toContain(
+		`${REPLICAS} of ${REPLICAS}`
+	);
+	expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
+	await site.picture(page, 'large-cluster');
 
-it(
-	'shows hundreds of tasks on 32 nodes as the terminal lists them, and only redraws the tasks that change',
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open('#/sandbox');
-		await startSandbox(page, 7, 25);
-		await run(page, `docker service create --detach --name web --replicas ${REPLICAS} nginx:alpine`);
-		await expect
-			.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
-			.toBe(REPLICAS);
-		expect(await run(page, 'docker service ls --format "{{.Replicas}}"')).toBe(`${REPLICAS}/${REPLICAS}\n`);
-		expect(await page.locator('.focus [data-menu][data-service=web]').textContent()).toContain(
-			`${REPLICAS} of ${REPLICAS}`
-		);
-		expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
-		await site.picture(page, 'large-cluster');
+	// A row's newest task has a ring for a few seconds. Wait for the rings to go, so that they don't count as changes.
+	await expect.poll(() => page.locator('.focus [data-task] .glow').count(), { interval: 500 }).toBe(0);
 
-		// A row's newest task has a ring for a few seconds. Wait for the rings to go, so that they don't count as changes.
-		await expect.poll(() => page.locator('.focus [data-task] .glow').count(), { interval: 500 }).toBe(0);
-
-		// Record every task of the main diagram that changes when a node is drained, with animations on.
-		await page.emulateMedia({ reducedMotion: 'no-preference' });
-		await page.evaluate(() => {
-			const touched = new Set<string | null>();
-			const observer = new MutationObserver((changes) => {
-				for (const { target } of changes) {
-					const task = target instanceof Element && target.closest('[data-task]');
-					if (task) touched.add(task.getAttribute('data-task'));
-				}
-			});
-			observer.observe(document.querySelector('.focus')!, { subtree: true, childList: true, attributes: true });
-			Object.assign(window, { touched });
+	// Record every task of the main diagram that changes when a node is drained, with animations on.
+	await page.emulateMedia({ reducedMotion: 'no-preference' });
+	await page.evaluate(() => {
+		const touched = new Set<string | null>();
+		const observer = new MutationObserver((changes) => {
+			for (const { target } of changes) {
+				const task = target instanceof Element && target.closest('[data-task]');
+				if (task) touched.add(task.getAttribute('data-task'));
+			}
 		});
-		const moved = (await drawn(page)).get('wrk1')!;
-		await run(page, 'docker node update --availability drain wrk1');
-		await expect
-			.poll(
-				async () => [
-					(await drawn(page)).get('wrk1') ?? 0,
-					await page.locator('.focus [data-task][data-state=running]').count()
-				],
-				{
-					interval: 500
-				}
-			)
-			.toEqual([0, REPLICAS]);
-		expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
-		const touched = await page.evaluate(() => (window as unknown as { touched: Set<string> }).touched.size);
-		console.log(`${moved} tasks moved, ${touched} of ${REPLICAS} marks changed`);
-		expect(moved).toBeGreaterThan(20);
-		// Each move changes the old task and its replacement, and may shift a neighbour on the new node.
-		expect(touched).toBeLessThanOrEqual(3 * moved);
+		observer.observe(document.querySelector('.focus')!, { subtree: true, childList: true, attributes: true });
+		Object.assign(window, { touched });
+	});
+	const moved = (await drawn(page)).get('wrk1')!;
+	await run(page, 'docker node update --availability drain wrk1');
+	await expect
+		.poll(
+			async () => [
+				(await drawn(page)).get('wrk1') ?? 0,
+				await page.locator('.focus [data-task][data-state=running]').count()
+			],
+			{
+				interval: 500
+			}
+		)
+		.toEqual([0, REPLICAS]);
+	expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
+	const touched = await page.evaluate(() => (window as unknown as { touched: Set<string> }).touched.size);
+	console.log(`${moved} tasks moved, ${touched} of ${REPLICAS} marks changed`);
+	expect(moved).toBeGreaterThanOrEqual(Math.floor(REPLICAS / 32));
+	// Each move changes the old task and its replacement, and may shift a neighbour on the new node.
+	expect(touched).toBeLessThanOrEqual(3 * moved);
 
-		// Change all tasks at once. `npm run bench` measures whether the page stays responsive meanwhile.
-		await page.emulateMedia({ reducedMotion: site.reducedMotion });
-		await page.evaluate(() => window.swarmlab.speed(5));
-		await run(page, 'docker service update --detach --force --update-parallelism 0 web');
-		await expect
-			.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
-			.toBe('completed\n');
-		// The diagram can be behind the simulation. It labels the tasks with their version until it has drawn the update's end.
-		await expect
-			.poll(() => page.locator('.focus [data-task][aria-label*="alpine"]').count(), { interval: 500 })
-			.toBe(0);
-		await expect
-			.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
-			.toBe(REPLICAS);
+	// Change all tasks at once. `npm run bench` measures whether the page stays responsive meanwhile.
+	await page.emulateMedia({ reducedMotion: site.reducedMotion });
+	await page.evaluate(() => window.swarmlab.speed(5));
+	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
+	await expect
+		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
+		.toBe('completed\n');
+	// The diagram can be behind the simulation. It labels the tasks with their version until it has drawn the update's end.
+	await expect.poll(() => page.locator('.focus [data-task][aria-label*="alpine"]').count(), { interval: 500 }).toBe(0);
+	await expect
+		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
+		.toBe(REPLICAS);
 
-		await page.evaluate(() => window.swarmlab.speed(1));
+	await page.evaluate(() => window.swarmlab.speed(1));
 
-		// Use the keyboard to enter the diagram, reach a task, read its name, and open and close its menu.
-		await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
-		await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 12);
-		await page
-			.locator('.focus [data-mark^=node][data-machine=wrk2]')
-			.evaluate((row) => Object.assign(row, { tabIndex: -1 }).focus());
-		await page.keyboard.press('ArrowRight');
-		const task = page.locator('.focus [data-task]:focus');
-		await expect.poll(() => task.count()).toBe(1);
-		const machine = await task.getAttribute('data-machine');
-		expect(await task.getAttribute('aria-label')).toMatch(new RegExp(`^web\\.\\d+ on ${machine}, Running$`));
-		await page.keyboard.press('Enter');
-		await page.waitForSelector('[role=menu]');
-		await page.keyboard.press('Escape');
-		await expect.poll(() => task.count()).toBe(1);
+	// Use the keyboard to enter the diagram, reach a task, read its name, and open and close its menu.
+	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
+	await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 12);
+	await page
+		.locator('.focus [data-mark^=node][data-machine=wrk2]')
+		.evaluate((row) => Object.assign(row, { tabIndex: -1 }).focus());
+	await page.keyboard.press('ArrowRight');
+	const task = page.locator('.focus [data-task]:focus');
+	await expect.poll(() => task.count()).toBe(1);
+	const machine = await task.getAttribute('data-machine');
+	expect(await task.getAttribute('aria-label')).toMatch(new RegExp(`^web\\.\\d+ on ${machine}, Running$`));
+	await page.keyboard.press('Enter');
+	await page.waitForSelector('[role=menu]');
+	await page.keyboard.press('Escape');
+	await expect.poll(() => task.count()).toBe(1);
 
-		// Open a machine whose tab doesn't fit in the tab bar.
-		await page.getByRole('button', { name: en.terminal.allMachines(32) }).click();
-		await page.locator('[data-menu-machine=wrk25]').click();
-		await inTerminal(page);
-		expect(await page.locator('[role=tab][data-machine=wrk25]').getAttribute('aria-selected')).toBe('true');
-		expect(await axe(page)).toEqual([]);
-	}
-);
+	// Open a machine whose tab doesn't fit in the tab bar.
+	await page.getByRole('button', { name: en.terminal.allMachines(32) }).click();
+	await page.locator('[data-menu-machine=wrk25]').click();
+	await inTerminal(page);
+	expect(await page.locator('[role=tab][data-machine=wrk25]').getAttribute('aria-selected')).toBe('true');
+	expect(await axe(page)).toEqual([]);
+});

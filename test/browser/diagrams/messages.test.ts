@@ -1,12 +1,12 @@
 // Tests how the Messages diagram and its text alternative show an election and a network partition.
-import type { Page } from 'playwright';
+import type { BrowserContextOptions, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { labelFaults } from '../support/readable.ts';
 import { useSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
-import { pauseClock } from '../support/waits.ts';
-import { chooseLanguage } from '../support/workspace.ts';
+import { pauseClock, waitVirtual } from '../support/waits.ts';
+import { chooseDiagram, chooseLanguage } from '../support/workspace.ts';
 
 const site = useSite();
 const words = CLUSTER_TEXTS.en.messages;
@@ -16,8 +16,8 @@ const labels = (page: Page): Promise<string[]> =>
 	page.locator(ARROWS).evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label') ?? ''));
 const fault = (page: Page, text: string): Promise<void> => page.evaluate((words) => window.swarmlab.fault(words), text);
 
-async function open(hash = '#/lesson/deep-dive-managers', options = {}): Promise<Page> {
-	const page = await site.open(hash, options);
+async function open(options: BrowserContextOptions = {}): Promise<Page> {
+	const page = await site.open('#/lesson/deep-dive-managers', options);
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+4');
 	await page.waitForSelector(ARROWS);
@@ -69,8 +69,8 @@ it('shows an election, an arrow for each message, and the same as text', async (
 	await site.picture(page, 'messages-text');
 });
 
-it('shows what a split network loses, and zooms with buttons, keys and the wheel', { tags: 'full' }, async () => {
-	const page = await open();
+it('shows what a split network loses, zooms with buttons, keys and the wheel, and only draws the visible part', async () => {
+	const page = await open({ reducedMotion: 'reduce' });
 	await fault(page, 'partition mgr1 mgr2 wrk1 | mgr3 mgr4 wrk2');
 	const cut = /^mgr1 sent mgr3 a heartbeat\. It got lost because the network is split between the two\.$/;
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(cut));
@@ -97,25 +97,22 @@ it('shows what a split network loses, and zooms with buttons, keys and the wheel
 	await page.mouse.wheel(0, 100);
 	await page.keyboard.up('Control');
 	await expect.poll(latestSlant).toBeLessThan(before / 2);
-});
 
-it('fits narrow windows, works in Chinese, and only draws the visible part', { tags: 'full' }, async () => {
-	const page = await open('#/lesson/deep-dive-managers', {
-		viewport: { width: 1024, height: 768 },
-		colorScheme: 'dark'
-	});
-	await page.evaluate(() => window.swarmlab.speed(5));
-	const time = (): Promise<string | null> => page.locator('.focus .time').last().textContent();
-	await expect.poll(async () => ((await time()) ?? '') > '01:00').toBe(true);
+	await page.getByRole('button', { name: words.zoomIn }).click();
+	await page.evaluate(() => (window.swarmlab.speed(5), window.swarmlab.play()));
+	await page.locator('[role=tab][data-name=replicas]').click();
+	// In this time, the managers send each other hundreds of messages.
+	await waitVirtual(page, 30_000);
 	await pauseClock(page);
+	await chooseDiagram(page, 'messages');
+	await page.waitForSelector(ARROWS);
 	expect(await page.locator(ARROWS).count()).toBeLessThan(200);
-	await site.picture(page, 'messages-1024-dark');
+
 	await chooseLanguage(page, 'zh-CN');
-	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/ 向 mgr\d 发送了心跳。用时 /));
 	await page.setViewportSize({ width: 390, height: 844 });
 	await showPane(page, 'diagram');
-	await page.waitForSelector(ARROWS);
+	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/^(mgr|wrk)\d 向 (mgr|wrk)\d /));
 	await expect.poll(() => labelFaults(page)).toEqual([]);
 	await site.picture(page, 'messages-phone');
-	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });

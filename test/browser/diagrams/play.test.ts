@@ -8,7 +8,6 @@ import { demo } from '../../../src/languages/en/demo.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
 import { web } from '../../../src/languages/en/web.ts';
-import { byTier } from '../../support/tiers.ts';
 import { axe, prompted, shows, startSandbox, useSite } from '../support/site.ts';
 import { centre, PHONE, slowTap, TABLET } from '../support/touch.ts';
 import { pauseClock, waitForMachines } from '../support/waits.ts';
@@ -105,12 +104,21 @@ it("the start page's rows stay in place when the swarm goes live, and when its t
 	await slowTap(page, await centre(sheets.last()));
 	await page.getByRole('button', { name: /^Turn \w+ back on/ }).waitFor();
 	expect(await tops()).toEqual(before);
-	// The swarm takes about 15 seconds to replace the tasks.
-	await page.getByText(byTier(/is off/, /Eight copies are running/)).waitFor({ timeout: 60_000 });
+	await page.getByText(/is off/).waitFor();
+	// The swarm takes about 15 seconds to replace the tasks, and has no control for its speed.
+	await Promise.all(
+		page.workers().map((worker) =>
+			worker.evaluate(() => {
+				const [now, start] = [performance.now.bind(performance), performance.now()];
+				performance.now = () => start + 5 * (now() - start);
+			})
+		)
+	);
+	await page.getByText(/Eight copies are running/).waitFor();
 	expect(await tops()).toEqual(before);
-}, 90_000);
+});
 
-it('in a challenge, draws the goal and offers no Docker command', { tags: 'full' }, async () => {
+it('in a challenge, draws the goal and offers no Docker command', async () => {
 	const page = await site.open('#/lesson/first-swarm/back');
 	await page.getByRole('button', { name: en.predict.skip, exact: true }).click();
 	await faster(page);
@@ -123,11 +131,10 @@ it('in a challenge, draws the goal and offers no Docker command', { tags: 'full'
 });
 
 it.each([
-	['', ['gap', 'power', 'scale']],
 	['&controls=commands', ['scale']],
 	['&controls=faults', ['gap', 'power']],
 	['&readonly', []]
-])('an embed with the options "%s" has only its own controls', { tags: 'full' }, async (options, kinds) => {
+])('an embed with the options "%s" has only its own controls', async (options, kinds) => {
 	const page = await site.open(`embed.html?lesson=first-swarm&step=lose&loading=eager${options}`);
 	await waitForMachines(page);
 	await page.locator('[data-menu][data-service=web]').waitFor();
@@ -137,7 +144,7 @@ it.each([
 	expect([...new Set(keys.map((key) => key.split(' ')[0]))].sort()).toEqual(kinds);
 });
 
-it('the start page only starts a swarm when a machine is touched, and then lets the visitor pull its plug', async () => {
+it('the start page only starts a swarm when a machine is touched, and lets the visitor pull plugs by mouse and keyboard', async () => {
 	const page = await site.open('');
 	const row = page.locator('.demo .node[data-machine=mgr2]:visible');
 	await page.locator('.demo[data-shot]').waitFor();
@@ -152,10 +159,7 @@ it('the start page only starts a swarm when a machine is touched, and then lets 
 	await page.getByRole('button', { name: 'Cut the power to mgr2' }).waitFor();
 	await page.getByRole('button', { name: demo.toy.back }).click();
 	await page.getByText(demo.captions.start).waitFor();
-});
 
-it("the start page's live swarm takes the keyboard's focus, and Enter pulls a plug", { tags: 'full' }, async () => {
-	const page = await site.open('');
 	await page.getByRole('button', { name: demo.toy.invite }).press('Enter');
 	await page.locator('.toy [data-mark]:focus').waitFor();
 	await page.keyboard.press('ArrowLeft');

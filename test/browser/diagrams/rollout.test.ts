@@ -42,7 +42,7 @@ it('opens the Rollout diagram by shortcut, and jumps back to moments of an updat
 	await expect.poll(() => page.locator('.focus .text-view').textContent()).toContain('bank.1');
 });
 
-it("prints an earlier step's update with its health checks and its served visitors", { tags: 'full' }, async () => {
+it("prints an earlier step's update with its health checks and its served visitors", async () => {
 	const page = await site.open('#/lesson/ship-updates/single');
 	await page.waitForSelector('#diagram [data-mark]');
 	await page.emulateMedia({ media: 'print' });
