@@ -9,6 +9,10 @@ import { byTier } from '../../support/tiers.ts';
 const site = useSite().withoutMotion();
 /** With this many tasks, the marks have their smallest size, so a drained node doesn't resize them all. */
 const REPLICAS = byTier(700, 1000);
+/** The number of tasks to update at once, which is more than two of the diagram's batches. */
+const UPDATED = byTier(128, 1000);
+/** Polls less often, because counting this many marks slows the page down. */
+const SELDOM = { interval: 500 };
 
 const run = async (page: Page, command: string): Promise<string> =>
 	(await page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command)).stdout;
@@ -39,10 +43,23 @@ const sorted = (counts: Map<string, number>) => [...counts].sort(([a], [b]) => (
 it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only redraws the tasks that change', async () => {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 7, 25);
-	await run(page, `docker service create --detach --name web --replicas ${REPLICAS} nginx:alpine`);
+	const running = () => page.locator('.focus [data-task][data-state=running]').count();
+	await page.evaluate(() => window.swarmlab.speed(5));
+	await run(page, `docker service create --detach --name web --replicas ${UPDATED} nginx:alpine`);
+	await expect.poll(running, SELDOM).toBe(UPDATED);
+
+	// Change all tasks at once. `npm run bench` measures whether the page stays responsive meanwhile.
+	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
 	await expect
-		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
-		.toBe(REPLICAS);
+		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), SELDOM)
+		.toBe('completed\n');
+	// The diagram can be behind the simulation. It labels the tasks with their version until it has drawn the update's end.
+	await expect.poll(() => page.locator('.focus [data-task][aria-label*="alpine"]').count(), SELDOM).toBe(0);
+	await expect.poll(running, SELDOM).toBe(UPDATED);
+
+	await page.evaluate(() => window.swarmlab.speed(1));
+	await run(page, `docker service scale --detach web=${REPLICAS}`);
+	await expect.poll(running, SELDOM).toBe(REPLICAS);
 	expect(await run(page, 'docker service ls --format "{{.Replicas}}"')).toBe(`${REPLICAS}/${REPLICAS}\n`);
 	expect(await page.locator('.focus [data-menu][data-service=web]').textContent()).toContain(
 		`${REPLICAS} of ${REPLICAS}`
@@ -51,7 +68,7 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only red
 	await site.picture(page, 'large-cluster');
 
 	// A row's newest task has a ring for a few seconds. Wait for the rings to go, so that they don't count as changes.
-	await expect.poll(() => page.locator('.focus [data-task] .glow').count(), { interval: 500 }).toBe(0);
+	await expect.poll(() => page.locator('.focus [data-task] .glow').count(), SELDOM).toBe(0);
 
 	// Record every task of the main diagram that changes when a node is drained, with animations on.
 	await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -68,17 +85,7 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only red
 	});
 	const moved = (await drawn(page)).get('wrk1')!;
 	await run(page, 'docker node update --availability drain wrk1');
-	await expect
-		.poll(
-			async () => [
-				(await drawn(page)).get('wrk1') ?? 0,
-				await page.locator('.focus [data-task][data-state=running]').count()
-			],
-			{
-				interval: 500
-			}
-		)
-		.toEqual([0, REPLICAS]);
+	await expect.poll(async () => [(await drawn(page)).get('wrk1') ?? 0, await running()], SELDOM).toEqual([0, REPLICAS]);
 	expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
 	const touched = await page.evaluate(() => (window as unknown as { touched: Set<string> }).touched.size);
 	console.log(`${moved} tasks moved, ${touched} of ${REPLICAS} marks changed`);
@@ -86,20 +93,7 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only red
 	// Each move changes the old task and its replacement, and may shift a neighbour on the new node.
 	expect(touched).toBeLessThanOrEqual(3 * moved);
 
-	// Change all tasks at once. `npm run bench` measures whether the page stays responsive meanwhile.
-	await page.emulateMedia({ reducedMotion: site.reducedMotion });
-	await page.evaluate(() => window.swarmlab.speed(5));
-	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
-	await expect
-		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
-		.toBe('completed\n');
-	// The diagram can be behind the simulation. It labels the tasks with their version until it has drawn the update's end.
-	await expect.poll(() => page.locator('.focus [data-task][aria-label*="alpine"]').count(), { interval: 500 }).toBe(0);
-	await expect
-		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
-		.toBe(REPLICAS);
-
-	await page.evaluate(() => window.swarmlab.speed(1));
+	await page.emulateMedia({ reducedMotion: 'reduce' });
 
 	// Use the keyboard to enter the diagram, reach a task, read its name, and open and close its menu.
 	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
