@@ -11,18 +11,19 @@ import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 
-const WIDTHS = byTier([320], [1440, 1024, 800, 390, 320]);
+const PHONE_WIDTHS = byTier([320], [320, 390]);
 const AT = '#/lesson/pi-swarm-mode/scale';
 /** A step that opens quickly, because there's nothing to play before it. */
 const EARLY = '#/lesson/pi-swarm-mode/version';
 
-/** Resizes the window to each layout's widths, and returns those at which the page scrolls sideways. */
-async function tooNarrow(page: Page): Promise<number[]> {
-	const found: number[] = [];
+/** Resizes the window to each layout's widths, and describes whatever doesn't fit. */
+async function overflowsAtAnyWidth(page: Page): Promise<string[]> {
+	const found: string[] = [];
 	for (const width of [320, 390, 640, 800, 1024, 1200, 1700, 1440]) {
 		await page.setViewportSize({ width, height: 800 });
 		await waitForAnimations(page);
-		if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width) found.push(width);
+		if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width) found.push(`${width} px: the page`);
+		for (const element of await sticksOut(page)) found.push(`${width} px: ${element}`);
 	}
 	return found;
 }
@@ -59,44 +60,27 @@ describe('every width', () => {
 		const scroller = page.locator('#lesson .scroll');
 		await expect.poll(() => scroller.evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBeGreaterThan(0);
 		expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(270);
-		expect(await tooNarrow(page)).toEqual([]);
+		expect(await overflowsAtAnyWidth(page)).toEqual([]);
 		await chooseLanguage(page, 'zh-CN');
 		await page.waitForSelector('#lesson article[lang=zh-CN]');
-		expect(await tooNarrow(page)).toEqual([]);
+		expect(await overflowsAtAnyWidth(page)).toEqual([]);
 	});
 
-	it.each(WIDTHS)('%i px: no sideways scroll, every pane can be reached, both languages', async (width) => {
-		const page = await site.open(AT, { viewport: { width, height: width < 640 ? 800 : 900 }, hasTouch: width < 640 });
-		for (const language of ['en', 'zh'] as const) {
-			const phone = width < 640;
-			if (phone) {
-				for (const [pane, holds] of [
-					['terminal', '.xterm-rows'],
-					['diagram', '#diagram svg'],
-					['lesson', '#lesson h1']
-				] as const) {
-					await showPane(page, pane);
-					await expect
-						.poll(() => page.locator(holds).first().isVisible(), { message: `${pane} at ${width}` })
-						.toBe(true);
-					expect(
-						await page.evaluate(() => document.documentElement.scrollWidth),
-						`${pane} at ${width}`
-					).toBeLessThanOrEqual(width);
-					expect(await sticksOut(page), `${pane} at ${width}`).toEqual([]);
-					await site.picture(page, `width-${width}-${language}-${pane}`);
-				}
-			} else {
-				for (const holds of ['#lesson h1', '#diagram svg', '.xterm-rows', '.time-tools', '#explanation']) {
-					await expect.poll(() => page.locator(holds).first().isVisible(), { message: holds }).toBe(true);
-				}
-				await site.picture(page, `width-${width}-${language}`);
-			}
-			expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
-			expect(await sticksOut(page)).toEqual([]);
-			if (language === 'en') {
-				await chooseLanguage(page, 'zh-CN');
-				await expect.poll(() => page.locator('#lesson h1').textContent()).toMatch(/\p{Script=Han}/u);
+	it.each(PHONE_WIDTHS)('every pane can be reached and fits a phone of %i px, in both languages', async (width) => {
+		const page = await site.open(AT, { viewport: { width, height: 800 }, hasTouch: true });
+		for (const language of ['en', 'zh-CN'] as const) {
+			if (language !== 'en') await chooseLanguage(page, language);
+			await page.waitForSelector(`#lesson article[lang=${language}]`);
+			for (const [pane, holds] of [
+				['terminal', '.xterm-rows'],
+				['diagram', '#diagram svg'],
+				['lesson', '#lesson h1']
+			] as const) {
+				await showPane(page, pane);
+				await page.locator(holds).first().waitFor();
+				expect(await page.evaluate(() => document.documentElement.scrollWidth), pane).toBeLessThanOrEqual(width);
+				expect(await sticksOut(page), pane).toEqual([]);
+				await site.picture(page, `width-${width}-${language}-${pane}`);
 			}
 		}
 	});
@@ -114,7 +98,7 @@ describe('both themes', () => {
 		await look('the form');
 		await startSandbox(page, 3, 1);
 		await pauseClock(page);
-		expect(await tooNarrow(page)).toEqual([]);
+		expect(await overflowsAtAnyWidth(page)).toEqual([]);
 		for (const extra of ['log', 'beliefs', 'timeline'] as const) await openExtra(page, extra);
 		await fromMore(page, /^\s*mgr2/);
 		await expect.poll(() => page.locator('.believes').textContent()).toContain(seenBy.as('mgr2'));
