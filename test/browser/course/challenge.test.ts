@@ -111,7 +111,7 @@ it('says how long a goal still has to wait', async () => {
 	await page.evaluate(async () => {
 		const fix = "sed -i 's/HOST: mariadb/HOST: db/' compose.yaml && docker stack deploy -c compose.yaml shop";
 		await window.swarmlab.run(fix, { node: 'mgr1' });
-		window.swarmlab.speed(3);
+		window.swarmlab.speed(2);
 	});
 	const countdown = /you'll reach this goal in [1-5] s/;
 	await expect.poll(said).toContainEqual(expect.stringMatching(countdown));

@@ -78,8 +78,11 @@ describe('an incident', () => {
 		const stack = "$(docker stack ls --format '{{.Name}}')";
 		await run(page, `cd /srv/${stack}; sed -i s/768M/64G/ *.yaml; docker stack deploy -c *.yaml ${stack}`, 'Updating');
 		await run(page, 'echo do""ne', 'done');
+		// Slow down, so that the learner's cluster can't recover while a busy machine is still testing the copy.
+		await page.evaluate(() => window.swarmlab.speed(0.1));
 		await press(page, en.fixed);
 		await page.getByText(en.recovering).waitFor();
+		await page.evaluate(() => window.swarmlab.speed(1));
 		await page.locator('#goals').getByText(en.remarks(1)).waitFor();
 		expect(await page.locator('#lesson').innerText()).not.toContain('protects nothing');
 		await press(page, en.diagnosis.skip);

@@ -99,19 +99,21 @@ it('shows what a split network loses, zooms with buttons, keys and the wheel, an
 	await expect.poll(latestSlant).toBeLessThan(before / 2);
 
 	await page.getByRole('button', { name: words.zoomIn }).click();
-	await page.evaluate(() => (window.swarmlab.speed(5), window.swarmlab.play()));
-	await page.locator('[role=tab][data-name=replicas]').click();
-	// In this time, the managers send each other hundreds of messages.
-	await waitVirtual(page, 30_000);
+	await chooseDiagram(page, 'replicas');
+	await page.evaluate(() => (window.swarmlab.speed(9), window.swarmlab.play()));
+	await fault(page, 'heal');
+	// In a minute, the managers exchange hundreds of heartbeats. From 10× on, the page wouldn't get them.
+	await waitVirtual(page, 60_000);
 	await pauseClock(page);
 	await chooseDiagram(page, 'messages');
 	await page.waitForSelector(ARROWS);
 	expect(await page.locator(ARROWS).count()).toBeLessThan(200);
 
 	await chooseLanguage(page, 'zh-CN');
+	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/ 向 mgr\d 发送了心跳。用时 /));
 	await page.setViewportSize({ width: 390, height: 844 });
 	await showPane(page, 'diagram');
-	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/^(mgr|wrk)\d 向 (mgr|wrk)\d /));
+	await page.waitForSelector(ARROWS);
 	await expect.poll(() => labelFaults(page)).toEqual([]);
 	await site.picture(page, 'messages-phone');
 	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
