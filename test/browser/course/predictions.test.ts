@@ -18,9 +18,11 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	await tabTo(page, page.locator('.ask [data-answers] button').first());
 	expect(await page.locator('.ask .key:visible').count()).toBe(3);
 	// Press 2 to choose the second answer, "the manager with the lowest number".
+	const said = await page.locator('.ask [data-answers] button').nth(1).locator('> span').last().textContent();
 	await learner.predict(2);
 	const kept = page.locator('#lesson .kept');
 	expect(await isFocused(kept)).toBe(true);
+	expect(await kept.locator('.guess').textContent()).toContain(said);
 	expect(await kept.locator('.outcome').count()).toBe(0);
 	await tabTo(page, page.locator('#lesson button:has(> .chip)'));
 	await page.keyboard.press('Enter');
