@@ -30,7 +30,7 @@ export default tseslint.config(
 			'lib/',
 			'node_modules/',
 			'test/output/',
-			'test/stored/0.2.0/',
+			'test/stored/*/',
 			'**/*.cjs',
 			'eslint.config.js'
 		]

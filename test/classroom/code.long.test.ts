@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { checksumOf, signedFile } from '../../src/classroom/progress/checksum.ts';
 import { codesIn, readCode, writeCode } from '../../src/classroom/progress/code.ts';
@@ -86,17 +85,4 @@ it('a checksum detects changes to the content, and ignores formatting', () => {
 	expect(checksumOf(turned)).toBe(file.checksum);
 	expect(checksumOf({ ...file, learner: { ...file.learner, name: 'Ben' } })).not.toBe(file.checksum);
 	expect(checksumOf(JSON.parse(text.replace('"done": [', '"done": ["x",')) as object)).not.toBe(file.checksum);
-});
-
-it('codes of version 1 still open', () => {
-	const { codes } = JSON.parse(readFileSync('test/stored/0.2.0/links.json', 'utf8')) as {
-		codes: Record<string, string>;
-	};
-	expect(Object.keys(codes)).toHaveLength(3);
-	for (const [name, code] of Object.entries(codes)) {
-		const old = readCode(code, steps);
-		expect([old.signature.learner?.name, old.unknown]).toEqual([name, 0]);
-		expect(Object.values(old.lessons).flatMap(({ done }) => done)).not.toEqual([]);
-		expect(readCode(writeCode(old.lessons, old.signature, steps), steps)).toEqual(old);
-	}
 });

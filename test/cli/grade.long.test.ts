@@ -403,7 +403,7 @@ it('exits with 2 for bad usage and with 1 for bad input', async () => {
 });
 
 it("joins files from home with a live class's ticks and hand-ins", async () => {
-	const stored = 'test/stored/9d972808/class/swarmlab-class.jsonl';
+	const stored = 'test/stored/0.3.0-9d972808/class/swarmlab-class.jsonl';
 	expect(rowsIn((await swarmlab('grade', stored)).stdout)['Ana Lima']?.slice(0, 2)).toEqual(['Verified', '10 of 10']);
 
 	const taught = readLesson(findLessons(['lessons/ship-stack']).files[0]!, course);

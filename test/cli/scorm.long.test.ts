@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -5,9 +6,25 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
 import { scormContents } from '../../src/cli/scorm-contents.ts';
 import { writeScormPackage } from '../../src/cli/scorm.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { swarmlab } from './swarmlab.ts';
 
 // test/browser/class/scorm.test.ts tests how a package behaves in a learning platform.
+it.each([[['first-swarm']], [['accessing-services', 'first-swarm']]])(
+	'the manifest for %j lists all files',
+	async (ids) => {
+		const out = join(temporaryFolder(), 'package.zip');
+		expect(await swarmlab('site', ...ids.flatMap((id) => ['--scorm', id]), '--out', out)).toMatchObject({ code: 0 });
+		const files = unzipSync(readFileSync(out));
+		const python =
+			'import sys,json,xml.etree.ElementTree as x; print(json.dumps([e.get("href") for e in x.parse(sys.stdin.buffer).iter() if e.tag.endswith("}file")]))';
+		const listed = execFileSync('python3', ['-c', python], { input: files['imsmanifest.xml'], encoding: 'utf8' });
+		expect([...(JSON.parse(listed) as string[]).map(decodeURI), 'imsmanifest.xml'].sort()).toEqual(
+			Object.keys(files).sort()
+		);
+	}
+);
+
 it("says what's wrong with the lesson or the file", async () => {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
 	onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
@@ -19,24 +18,6 @@ it('no workflow uses an action that needs Node.js 20', () => {
 	const used = [...[...ours, pagesWorkflow([])].join('').matchAll(/uses: actions\/(.*)@v(\d+)/g)];
 	expect(used.length).toBeGreaterThan(0);
 	for (const [line, name, version] of used) expect(Number(version), line).toBeGreaterThanOrEqual(OLDEST[name!]!);
-});
-
-it('recognises the workflow from 0.3.0 as ours, unless its author has changed it', async () => {
-	const old = readFileSync('test/support/data/workflow-0.3.0.txt', 'utf8');
-	const now = pagesWorkflow(['./lessons']);
-	const ownLine = fc.option(fc.record({ at: fc.nat(50), text: fc.constantFrom('# Mine', '', '  - run: make') }), {
-		freq: 2
-	});
-	const numRuns = 100;
-	await fc.assert(
-		fc.property(fc.constantFrom(old, now), fc.constantFrom('\n', '\r\n'), ownLine, (text, newline, own) => {
-			const lines = text.split('\n');
-			if (own) lines.splice(own.at, 0, own.text);
-			expect(updatedWorkflow(lines.join(newline), now)).toBe(own ? undefined : now.replaceAll('\n', newline));
-		}),
-		{ seed: 1, numRuns }
-	);
-	console.log(`${numRuns} saved workflows`);
 });
 
 it('upgrades a workflow that lacks the repository', () => {

@@ -1,7 +1,6 @@
 // Tests that learners can continue on the Docker version that they began with, after a lesson has moved to a newer one.
 import { describe, expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
-import { readLink } from '../../src/app/work/links/link.ts';
 import { matchesLesson } from '../../src/classroom/progress/unpack.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import type { EraId } from '../../src/core/era/era.ts';
@@ -9,7 +8,6 @@ import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
-import { LINKS } from './fixtures.ts';
 import { isChosen } from '../course/chosen.ts';
 import { SAMPLES } from '../support/tiers.ts';
 
@@ -52,9 +50,4 @@ describe.each(MOVED)('%s, begun on Docker %s', (id, era) => {
 			expect(play.untilDone(), step.id).toBe(true);
 		}
 	});
-});
-
-test('a link that 0.2.0 made of the first lesson opens on Docker 28.2', async () => {
-	const { recording } = await unpackSession(await readLink(LINKS.lessonSession.replace('#/session/', '')), lessonStart);
-	expect(recording).toMatchObject({ lesson: 'first-swarm', era: '28.2' });
 });

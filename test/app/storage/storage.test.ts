@@ -80,18 +80,6 @@ describe('data stored by an older version', () => {
 		expect(JSON.stringify(progress)).not.toContain('cost/');
 	});
 
-	it("is fully migrated from a dump of that version's real storage", () => {
-		const stored = readFileSync(new URL('../../support/data/storage-1.json', import.meta.url), 'utf8');
-		const box = new TestBox(JSON.parse(stored) as Record<string, string>);
-		const old = readRecording(JSON.parse(box.texts.get('swarmlab.sandbox')!) as string);
-		const storage = new PageStorage(() => box);
-		const worlds = new WorldStore(storage);
-		expect(old.inputs).toHaveLength(306);
-		expect(loadSavedRecording(worlds, worlds.of('')[0]!.id)).toEqual(old);
-		expect(JSON.parse(storage.read('progress.deep-dive-build')!)).toMatchObject({ done: ['alone', 'init', 'list'] });
-		expect(storage.read('lesson')).toBe('"deep-dive-build"');
-	});
-
 	it("stays in the old format, and is still readable, if there's no room to migrate it", () => {
 		const box = oldBox({});
 		const old = box.texts.get('swarmlab.sandbox');

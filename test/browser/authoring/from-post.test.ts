@@ -56,7 +56,7 @@ it('embeds the lesson in a page on another origin, without CORS headers', async 
 	await site.picture(page, 'from-post-embedded');
 });
 
-it("previews the lesson from the post's folder", { tags: 'full' }, async () => {
+it("previews the lesson from the post's folder", async () => {
 	const preview = spawn(process.execPath, [COMMAND, 'lesson', 'preview', 'lessons/my-post', '--port', '0'], {
 		cwd: root
 	});
@@ -68,19 +68,17 @@ it("previews the lesson from the post's folder", { tags: 'full' }, async () => {
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Build');
 });
 
-it.each([
-	['chinese', 'en-US', []],
-	['hugo', 'zh-CN', [32]]
-])('plays the first step of %s.md on a page in %s', { tags: 'full' }, async (name, locale, widths) => {
+it("shows a Hugo post's picture, and its first step can be solved", async () => {
+	const name = 'hugo';
 	const out = join(root, name);
 	await swarmlab('lesson', 'from', join(POSTS, `${name}.md`), '--out', out, '--seeds', '1');
 	await swarmlab('site', out, '--out', join(root, 'public', name));
-	const page = await site.open(`${name}/${name}.html`, { locale });
+	const page = await site.open(`${name}/${name}.html`, { locale: 'zh-CN' });
 	await expect
 		.poll(() =>
 			page.locator('#lesson img').evaluateAll((all: HTMLImageElement[]) => all.map((one) => one.naturalWidth))
 		)
-		.toEqual(widths);
+		.toEqual([32]);
 	await site.picture(page, `from-post-${name}`);
 	const { lesson } = readLessons([out]).lessons[0]!;
 	const learner = new Learner(page, expect);

@@ -1,6 +1,5 @@
 // Tests adding a language to a copy of the project, following src/languages/README.md. The new language is English in ⟦brackets⟧,
 // and partial: it lacks most files, and one group of keys.
-// @module-tag full
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +8,6 @@ import { dump, load } from 'js-yaml';
 import { afterAll, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { hasLesson } from '../../../src/site/find-lessons.ts';
-import { IS_FULL } from '../../support/tiers.ts';
 import { useSite } from '../support/site.ts';
 
 const TAG = 'en-XA';
@@ -41,12 +39,12 @@ function addLanguage(languages: string): void {
 	writeFileSync(table, readFileSync(table, 'utf8').replace(/(const \w+ = \{\n[^]*?)\n\};/, `$1, ${row} };`));
 }
 
-/** Shortens the course to save build time. These tests only open the first lesson. */
+/** Shortens the course to save build time. The test only opens the first lesson. */
 function keepFirstChapter(lessons: string): void {
 	const file = join(lessons, 'course.yaml');
 	const course = load(readFileSync(file, 'utf8')) as { chapters: { lessons: string[] }[] };
 	const first = course.chapters[0]!;
-	writeFileSync(file, dump({ ...course, chapters: [first] }));
+	writeFileSync(file, dump({ chapters: [first] }));
 	rmSync(join(lessons, 'class-plans.yaml'));
 	for (const entry of readdirSync(lessons, { withFileTypes: true }))
 		if (entry.isDirectory() && hasLesson(join(lessons, entry.name)) && !first.lessons.includes(entry.name))
@@ -58,7 +56,7 @@ const site = useSite(() => {
 		cpSync(name, join(project, name), { recursive: true });
 	for (const name of ['node_modules', 'LICENSE', 'tsconfig.base.json']) symlinkSync(resolve(name), join(project, name));
 	addLanguage(join(project, 'src/languages'));
-	if (!IS_FULL) keepFirstChapter(join(project, 'lessons'));
+	keepFirstChapter(join(project, 'lessons'));
 	execFileSync('npx', ['vite', 'build', '--logLevel', 'error', '--sourcemap', 'false'], {
 		cwd: project,
 		env: { ...process.env, NODE_ENV: 'production' }
@@ -66,7 +64,7 @@ const site = useSite(() => {
 	return join(project, 'dist');
 }).withoutMotion();
 
-it('a browser set to the new language gets a translated page, and untranslated lessons in English', async () => {
+it('a browser set to the new language gets a translated page with English lessons, and the top bar offers the language', async () => {
 	const page = await site.open('#/lesson/first-swarm', { locale: TAG });
 	expect(await page.locator('html').getAttribute('lang')).toBe(TAG);
 	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
@@ -81,13 +79,11 @@ it('a browser set to the new language gets a translated page, and untranslated l
 	await page.goto(`${site.origin}/#/contents`);
 	await expect.poll(() => page.locator('h1').first().textContent()).toContain('⟦');
 	expect(readFileSync(join(project, 'dist/index.html'), 'utf8')).toContain('⟦Your browser is too old');
-});
 
-it('the top bar offers the new language, and the choice survives a reload', async () => {
-	const page = await site.open('#/lesson/first-swarm');
-	expect(await page.locator('header button[lang]').count()).toBe(2);
-	await page.click(`header button[lang="${TAG}"]`);
-	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+	await page.click('header button[lang="en"]');
+	await expect.poll(() => page.locator('h1').first().textContent()).not.toContain('⟦');
 	await page.reload();
-	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+	await expect.poll(() => page.locator('header button[lang]').count()).toBe(2);
+	await page.click(`header button[lang="${TAG}"]`);
+	await expect.poll(() => page.locator('h1').first().textContent()).toContain('⟦');
 });

@@ -1,12 +1,16 @@
 // Tests a site built from an author's own lessons, served from a subfolder.
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { incident } from '../../../src/languages/en/incident.ts';
 import { stepFiles } from '../../../src/languages/en/step-files.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
+import { goTo, openLesson, press, runLine, says } from '../class/room.ts';
+import { expectWorld } from '../saved-work/expect-world.ts';
 import { prompted, useSite } from '../support/site.ts';
+import { waitForPage } from '../support/waits.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-own-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -33,6 +37,13 @@ that: has(services.shop) && services.shop.running == 1
 \`\`\`
 `;
 
+/** Lessons that were written for earlier versions, and use keys that only the page can show. */
+const STORED = [
+	'0.2.0/lessons/stack-secret',
+	...['first-core', 'incident-site-gone'].map((id) => `1.14.0/lessons/${id}`),
+	...['stays-true', 'side-trip', 'kept-browser', 'plain-browser'].map((id) => `1.21.0/lessons/${id}`)
+];
+
 const site = useSite(async () => {
 	const lessons = join(root, 'lessons');
 	for (const id of ['shop', 'tavern']) mkdirSync(join(lessons, id), { recursive: true });
@@ -40,22 +51,12 @@ const site = useSite(async () => {
 	cpSync('public/favicon-32.png', join(lessons, 'shop/icon.png'));
 	writeFileSync(join(lessons, 'tavern/zh-CN.md'), lesson('开一家酒馆', '还没有英文版。'));
 	cpSync('test/support/data/lessons/with-files', join(lessons, 'with-files'), { recursive: true });
+	for (const path of STORED) cpSync(`test/stored/${path}`, join(lessons, basename(path)), { recursive: true });
 	const { code, stderr } = await swarmlab('site', lessons, '--out', join(root, 'public/deep/down'));
 	expect(stderr).toBe('');
 	expect(code).toBe(0);
 	return join(root, 'public');
 }).withoutMotion();
-
-it('shows the lessons and their pictures, also under a path', async () => {
-	const page = await site.open('deep/down/index.html#/lesson/shop');
-	expect(await page.locator('#lesson h1').textContent()).toBe('Open a shop');
-	const picture = page.getByRole('img', { name: 'A small icon' });
-	await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(32);
-	await prompted(page, 'mgr1');
-	await page.evaluate(() => window.swarmlab.run('docker service create --detach --name shop nginx'));
-	await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
-	await site.picture(page, 'own-lesson');
-});
 
 it("requests a lesson's data before any script or style has arrived", async () => {
 	const page = await site.browser.newPage({ locale: 'en-US' });
@@ -103,14 +104,20 @@ it("applies a step's file edit, unless it conflicts with the learner's own edits
 	await page.locator('#editor').waitFor({ state: 'hidden' });
 });
 
-it('has a start page, contents, a search and a page for each lesson', async () => {
+it('has a start page, contents, a search, and a page for each lesson with its pictures, also under a path', async () => {
 	const page = await site.open('deep/down/index.html#/');
 	await page.getByRole('link', { name: en.home.begin }).waitFor();
 	await site.picture(page, 'own-home');
 	await page.getByRole('button', { name: en.search.title }).click();
 	await page.keyboard.type('zebra');
 	await page.locator('dialog a', { hasText: 'Open a shop' }).first().click();
-	await page.waitForSelector('#lesson h1');
+	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Open a shop');
+	const picture = page.getByRole('img', { name: 'A small icon' });
+	await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(32);
+	await waitForPage(page);
+	await runLine(page, 'docker service create --name shop nginx');
+	await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+	await site.picture(page, 'own-lesson');
 	await page.goto(`${site.origin}/deep/down/tavern.html`);
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('开一家酒馆');
 	await page.evaluate(() => void (location.hash = '#/contents'));
@@ -118,11 +125,51 @@ it('has a start page, contents, a search and a page for each lesson', async () =
 	expect(await page.locator('a[href^="#/lesson/"]').count()).toBeGreaterThanOrEqual(2);
 });
 
-it('names the lesson that has an error, and writes no files', async () => {
-	const folder = join(root, 'wrong/one');
-	mkdirSync(folder, { recursive: true });
-	writeFileSync(join(folder, 'en.md'), lesson('One', '![Nothing](missing.png)'));
-	const { code, stderr } = await swarmlab('site', folder, '--out', join(root, 'nothing'));
-	expect(code).toBe(1);
-	expect(stderr).toMatch(/one\/en\.md:11: the picture `missing\.png` doesn't exist/);
+it('obeys the keys `was`, `always`, `show="controls"`, `browser` and `staged`', async () => {
+	const page = await site.open('deep/down/index.html#/');
+	const open = async (path: string): Promise<void> => {
+		await goTo(page, '#/contents');
+		await page.locator('#lesson').waitFor({ state: 'hidden' });
+		await openLesson(page, path);
+	};
+	await open('stack-secret/peek');
+	await says(page, '#lesson h1', 'Read the secret');
+
+	await open('stays-true/keep');
+	await says(page, '#lesson', 'Promise Sierra');
+	await runLine(page, 'docker service rm web');
+	await says(page, '#lesson', 'Note Bravo');
+
+	const [next, scale] = [page.locator('#lesson footer .next.primary'), page.locator('[data-control^=scale]')];
+	await open('side-trip/create');
+	await runLine(page, 'docker service create --name web nginx');
+	await next.click();
+	await page.waitForURL(/with-controls$/);
+	await scale.first().waitFor();
+	await runLine(page, 'docker service scale -d web=2');
+	await next.click();
+	await page.waitForURL(/without-controls$/);
+	await expect.poll(() => scale.count()).toBe(0);
+
+	for (const [id, counts] of [
+		['kept-browser', '2'],
+		['plain-browser', '1\n1']
+	] as const) {
+		await open(`${id}/reload`);
+		await page.getByRole('tab', { name: 'Browser' }).click();
+		const address = page.locator('input[inputmode=url]');
+		const requests = "docker service logs web 2>&1 | grep -F 'GET /?one' | cut -d. -f2";
+		for (const loads of ['1', '2']) {
+			await address.fill('mgr1:8080/?one');
+			await address.press('Enter');
+			await expectWorld(page, [['mgr1', `${requests} | wc -l`, loads]]);
+		}
+		await expectWorld(page, [['mgr1', `${requests} | sort | uniq -c | awk '{print $1}'`, counts]]);
+	}
+
+	await open('incident-site-gone');
+	await press(page, en.step.stuck.title);
+	await page.getByRole('menuitem', { name: incident.giveUp }).click();
+	await says(page, '#lesson', 'The only worker took no tasks');
+	expect(await page.locator('#lesson').textContent()).not.toContain('staged=sierra');
 });

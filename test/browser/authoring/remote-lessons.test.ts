@@ -38,8 +38,7 @@ that: has(services.far) && services.far.running == 1
 const DRAWING = `<svg xmlns="http://www.w3.org/2000/svg" width="40" height="30" onload="parent.harm = 6">
 	<script>parent.harm = 7</script><rect width="40" height="30"/></svg>`;
 const FILES: Readonly<Record<string, string>> = {
-	'/both/en.md': lesson('From far away'),
-	'/both/zh-CN.md': lesson('来自远方'),
+	'/far/en.md': lesson('From far away'),
 	'/words/en.md': lesson('Words').replace('== 1\n', '== 1\nelse: [{ advice: missing, service: far }]\n'),
 	'/words/zh-CN.md':
 		'---\noriginal: en.md\ntitle: 只有文字\nsummary: 译文\n---\n引言\n## 开始 {#begin}\n```check\ngoal: 正在运行\n```\n',
@@ -109,10 +108,10 @@ async function visit(path: string, foreign: string[] = [], options: BrowserConte
 
 it('asks before it contacts the other site, and treats the lesson as data only', async () => {
 	const foreign: string[] = [];
-	const page = await visit('/both/en.md', foreign);
+	const page = await visit('/far/en.md', foreign);
 	const dialog = page.getByRole('dialog');
 	expect(await dialog.getByRole('heading').textContent()).toBe(en.ask(new URL(origin).host));
-	expect(await dialog.textContent()).toContain(`${origin}/both/en.md`);
+	expect(await dialog.textContent()).toContain(`${origin}/far/en.md`);
 	await site.picture(page, 'from-elsewhere');
 	expect(asked).toEqual([]);
 	await dialog.getByRole('button', { name: en.open }).click();
@@ -121,7 +120,7 @@ it('asks before it contacts the other site, and treats the lesson as data only',
 	await page.evaluate(() => window.swarmlab.run('docker service create --detach --name far nginx'));
 	await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
 	expect(await page.evaluate(() => 'harm' in window)).toBe(false);
-	expect(foreign).toEqual([`${origin}/both/en.md`]);
+	expect(foreign).toEqual([`${origin}/far/en.md`]);
 
 	// The cluster, the progress and the reader's consent survive a reload.
 	await page.reload();
@@ -131,31 +130,28 @@ it('asks before it contacts the other site, and treats the lesson as data only',
 		''
 	);
 	const progress = await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('progress')));
-	expect(progress).toEqual([`swarmlab.progress.${origin}/both/en.md`]);
+	expect(progress).toEqual([`swarmlab.progress.${origin}/far/en.md`]);
 	expect(await dialog.count()).toBe(0);
 });
 
-it.each([
-	['en-US', en.open, 'a: 1\n'],
-	['zh-CN', zhCN.open, 'listed\n']
-])('loads the files that a lesson names or lists: %s', { tags: 'full' }, async (locale, name, text) => {
-	const page = await visit('/named/en.md', [], { locale });
-	await page.getByRole('button', { name }).click();
-	await page.waitForSelector('#lesson h1');
-	await page.evaluate(() => window.swarmlab.ready);
-	expect((await page.evaluate(() => window.swarmlab.run('cat /srv/a.yaml .b'))).stdout).toBe(text);
+it("loads the files that a lesson names or lists, and prefers the reader's language", async () => {
+	for (const [locale, name, title, text] of [
+		['en-US', en.open, 'Named', 'a: 1\n'],
+		['zh-CN', zhCN.open, '清单', 'listed\n']
+	] as const) {
+		const page = await visit('/named/en.md', [], { locale });
+		await page.getByRole('button', { name }).click();
+		await expect.poll(() => page.locator('#lesson h1').textContent()).toContain(title);
+		await page.evaluate(() => window.swarmlab.ready);
+		expect((await page.evaluate(() => window.swarmlab.run('cat /srv/a.yaml .b'))).stdout).toBe(text);
+		await page.close();
+	}
 });
 
-it("uses the reader's language if it exists", { tags: 'full' }, async () => {
-	const page = await visit('/both/en.md', [], { locale: 'zh-CN' });
-	await page.getByRole('button', { name: zhCN.open }).click();
-	await expect.poll(() => page.locator('#lesson h1').textContent()).toContain('来自远方');
-});
-
-it("sends no request if the reader declines, and explains why a lesson can't be opened", { tags: 'full' }, async () => {
+it("sends no request if the reader declines, and explains why a lesson can't be opened", async () => {
 	const before = asked.length;
 	const foreign: string[] = [];
-	const declined = await visit('/both/en.md', foreign);
+	const declined = await visit('/far/en.md', foreign);
 	await declined.getByRole('button', { name: en.cancel }).click();
 	await declined.waitForURL(/#\/$/);
 	expect(foreign).toEqual([]);
@@ -171,7 +167,7 @@ it("sends no request if the reader declines, and explains why a lesson can't be 
 	}
 });
 
-it('completes a translation with its original and the advice next to it', { tags: 'full' }, async () => {
+it('completes a translation with its original and the advice next to it', async () => {
 	const page = await visit('/words/zh-CN.md', [], { locale: 'zh-CN' });
 	await page.getByRole('dialog').getByRole('button', { name: '加载课程' }).click();
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toContain('开始');
@@ -181,7 +177,7 @@ it('completes a translation with its original and the advice next to it', { tags
 	await expect.poll(() => page.locator('#lesson').textContent()).toContain('还没有 far。');
 });
 
-it('shows the pictures next to a lesson, and follows redirects on the same site', { tags: 'full' }, async () => {
+it('shows the pictures next to a lesson, and follows redirects on the same site', async () => {
 	const foreign: string[] = [];
 	const page = await visit('/old/en.md', foreign);
 	await page.getByRole('button', { name: en.open }).click();

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { readPlan, writePlan, type ClassPlan } from '../../../src/classroom/class-plan.ts';
-import { formatAction, solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { handedIn, Typist } from '../../support/typist.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { incident as incidentWords } from '../../../src/languages/en/incident.ts';
@@ -11,9 +11,10 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { share as shareWords } from '../../../src/languages/en/share.ts';
 import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
-import { axe, enterTerminal, shows, textOf, typeLine, useSite } from '../support/site.ts';
+import { axe, shows, useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 import { chooseLanguage, clusterChip } from '../support/workspace.ts';
+import { download, goTo, openLesson, press, runLine, signIn } from './room.ts';
 
 const site = useSite().withoutMotion();
 
@@ -33,9 +34,6 @@ const PLAN: ClassPlan = {
 };
 const STEPS = LESSON.steps.length;
 
-const press = (page: Page, name: string | RegExp): Promise<void> =>
-	page.getByRole('button', { name, exact: true }).click();
-const goTo = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
 const atStep = (page: Page, index: number): Promise<void> =>
 	expect.poll(() => page.locator('#lesson h1').textContent()).toBe(LESSON.steps[index]!.title);
 const row = (page: Page, name: string) =>
@@ -43,39 +41,20 @@ const row = (page: Page, name: string) =>
 const asFile = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 
 async function join(plan: ClassPlan, name: string): Promise<Page> {
-	const page = await site.open(`#/class/${writePlan(plan)}`);
-	await page.getByLabel(t.join.name).fill(name);
-	await press(page, t.join.start);
+	const page = await signIn(await site.open(`#/class/${writePlan(plan)}`), name);
 	await page.locator('#assignment').waitFor();
 	return page;
 }
 
-async function openLesson(page: Page, hash: string): Promise<void> {
-	await goTo(page, hash);
-	await page.locator('#lesson h1').waitFor();
-	await waitForPage(page);
-}
-
-async function run(page: Page, machine: string, line: string): Promise<void> {
-	await page.evaluate(() => window.swarmlab.speed(10));
-	await enterTerminal(page, machine);
-	await typeLine(page, line);
-}
-
-async function saved(page: Page, button: string): Promise<string> {
-	const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-	return textOf(download);
-}
-
 async function handIn(page: Page): Promise<string> {
 	await goTo(page, '#/contents');
-	return saved(page, t.handIn.save);
+	return download(page, t.handIn.save);
 }
 
 async function handInNothing(page: Page): Promise<string> {
 	await goTo(page, '#/contents');
 	await press(page, t.handIn.save);
-	return saved(page, t.handIn.nothing.yes);
+	return download(page, t.handIn.nothing.yes);
 }
 
 async function grade(page: Page, files: Readonly<Record<string, string>>, rows: number): Promise<void> {
@@ -83,15 +62,13 @@ async function grade(page: Page, files: Readonly<Record<string, string>>, rows: 
 		.locator('main input[type=file]')
 		.first()
 		.setInputFiles(Object.entries(files).map(([name, text]) => asFile(name, text)));
-	await page.locator('progress').waitFor();
-	await page.locator('progress').waitFor({ state: 'detached' });
 	await expect.poll(() => page.locator('tbody tr').count()).toBe(rows);
 }
 
 const openFile = (page: Page, text: string): Promise<void> =>
 	page.locator('input[type=file]').first().setInputFiles(asFile('file.json', text));
 
-it('a teacher sets an assignment, a learner hands it in, and the class page replays it', { tags: 'full' }, async () => {
+it('a teacher sets an assignment, a learner hands it in, and the class page replays it', async () => {
 	const teacher = await site.open('#/class');
 	await teacher.locator('main').getByRole('radio', { name: 'English' }).click();
 	await press(teacher, t.homework.title);
@@ -119,9 +96,21 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 
 	// Ana does the first step, skips the second, restarts the third, and reads the notes of the fourth.
 	const ana = await join(plan, 'Ana Lima');
-	await openLesson(ana, `#/lesson/${LESSON.id}`);
+	await openLesson(ana, LESSON.id);
 	expect(await clusterChip(ana)).toContain(String(new Typist(LESSON, plan, 'Ana Lima').lesson.seed));
-	await run(ana, 'mgr1', 'docker swarm init');
+	await runLine(ana, 'docker swarm init');
+
+	// Anybody can open her cluster from her link.
+	await ana.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+	await press(ana, en.top.share);
+	await ana.getByRole('button', { name: shareWords.copy }).click();
+	await ana.getByRole('dialog').getByText('Link copied').first().waitFor();
+	const helper = await site.open(new URL(await ana.evaluate(() => navigator.clipboard.readText())).hash);
+	await ana.keyboard.press('Escape');
+	await shows(helper, 'mgr1', 'Swarm initialized');
+	expect(await clusterChip(helper)).toBe(await clusterChip(ana));
+	await helper.context().close();
+
 	await press(ana, /^Next: /);
 	await atStep(ana, 1);
 	await press(ana, en.step.stuck.title);
@@ -132,7 +121,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await ana.getByRole('menuitem', { name: en.step.again }).first().click();
 	await ana.getByText(en.step.kept.title).waitFor();
 	await waitForPage(ana);
-	await run(ana, 'mgr1', 'docker service create --name web -p 8080:80 nginx; curl localhost:8080');
+	await runLine(ana, 'docker service create --name web -p 8080:80 nginx; curl localhost:8080');
 	await press(ana, /^Next: /);
 	await atStep(ana, 3);
 	await goTo(ana, '#/class');
@@ -142,38 +131,26 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await press(ana, t.lead.show);
 	await press(ana, t.cost.see.yes);
 	await ana.locator('.notes pre').first().waitFor();
-	await openLesson(ana, `#/lesson/${LESSON.id}`);
+	await openLesson(ana, LESSON.id);
 	await ana.reload();
 	await waitForPage(ana);
-	await run(ana, 'mgr1', 'docker service scale web=6');
+	await runLine(ana, 'docker service scale web=6');
 	await press(ana, /^Next: /);
 
 	// A seed in the URL can't override the assigned variant.
 	const { lesson: variant } = new Typist(INCIDENT, plan, 'Ana Lima');
-	await openLesson(ana, `#/lesson/${INCIDENT.id}/7`);
+	await goTo(ana, `#/lesson/${INCIDENT.id}/7`);
 	await ana.getByText(incidentWords.variant(variant.seed)).waitFor();
-	const deploy = solutionOf(variant.steps[0]!)
-		.map(formatAction)
-		.find((line) => line.includes('stack deploy'))!
-		.replace('mgr1$ ', '');
-	const file = /\S+\.yaml/.exec(deploy)![0];
-	await run(ana, 'mgr1', `sed -i 's/per_node: 1/per_node: 2/; s/1200M/128M/' ${file}; ${deploy}`);
-	await shows(ana, 'mgr1', 'Updating');
-	await press(ana, incidentWords.fixed);
-	await press(ana, 'Every node had cached the old image');
-	await ana.locator('#debrief').waitFor();
 	const anas = await handIn(ana);
 	const card = await ana.locator('section:has(#assignment)').innerText();
-	for (const text of [t.handIn.recorded(3, STEPS, 1), t.handIn.recorded(1, 1, 0), t.handIn.gaps])
-		expect(card).toContain(text);
+	for (const text of [t.handIn.recorded(3, STEPS, 1), t.handIn.gaps]) expect(card).toContain(text);
 	await ana.locator('#assignment').scrollIntoViewIfNeeded();
 	await site.picture(ana, 'assignment/hand-in');
 	expect(await axe(ana)).toEqual([]);
 
-	// Ana's file restores her recordings on another computer, but Ben can't use them.
-	const elsewhere = await join(plan, 'ana lima');
-	await openFile(elsewhere, anas);
-	await elsewhere.getByText(t.handIn.recorded(3, STEPS, 1)).waitFor();
+	await ana.context().close();
+
+	// Ben can't use her recordings.
 	const ben = await join(plan, 'Ben');
 	await openFile(ben, anas);
 	await press(ben, t.owner.no('Ben'));
@@ -182,20 +159,16 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 		.getByText(en.learner.fromOthers(['Ana Lima']))
 		.waitFor();
 	const bens = await handInNothing(ben);
-	await chooseLanguage(ben, 'zh-CN');
-	await ben.setViewportSize({ width: 390, height: 844 });
-	await ben.getByText(chinese.handIn.save).scrollIntoViewIfNeeded();
-	await site.picture(ben, 'assignment/hand-in-phone');
-	for (const page of [ana, elsewhere, ben]) await page.context().close();
+	await ben.context().close();
 
-	const cleos = handedIn(plan, 'Cleo', [new Typist(LESSON, plan, 'Cleo').solve(0, 1).kept], { assisted: ['init'] });
+	const cleos = handedIn(plan, 'Cleo', [new Typist(INCIDENT, plan, 'Cleo').solve().kept]);
 	await grade(
 		teacher,
 		{
 			'ana.json': anas,
 			'again.json': anas,
 			'ben.json': bens,
-			'cleo.json': cleos.replace('"assisted":["init"]', '"assisted":[]'),
+			'cleo.json': cleos,
 			'dan.json': anas.replace('Ana Lima', 'Dan'),
 			'eva.json': handedIn(plan, 'Eva', []).slice(0, -9),
 			'old.json': readFileSync('test/stored/0.2.0/progress/chinese.json', 'utf8')
@@ -203,18 +176,18 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 		6
 	);
 	const { verdicts, findings } = t.marks;
-	const points = 10 + Math.round(2000 / STEPS) / 100;
+	const points = Math.round(2000 / STEPS) / 100;
 	for (const [name, ...texts] of [
 		['Ana Lima', verdicts.verified, `${points} of 20`],
 		['Ben', verdicts.unverified, '0 of 20', t.table.loaded],
-		['Cleo', verdicts.forged, '0 of 20'],
+		['Cleo', verdicts.verified, '10 of 20'],
 		['Dan', verdicts.copied, '0 of 20'],
 		['Eva', verdicts.damaged, '0 of 20']
 	])
-		for (const text of texts) expect(await row(teacher, name!).innerText()).toContain(text);
+		for (const text of texts) await expect.poll(() => row(teacher, name!).innerText()).toContain(text);
 	expect(await teacher.locator('tbody tr', { hasText: verdicts.unverified }).count()).toBe(2);
-	expect(await saved(teacher, t.saveCsv)).toMatch(
-		new RegExp(`^Ana Lima,.*,Verified,.*,${points},20,[\\d.]+,10,Graded,no\\r$`, 'm')
+	expect(await download(teacher, t.saveCsv)).toMatch(
+		new RegExp(`^Ana Lima,.*,Verified,.*,${points},20,[\\d.]+,0,Graded,no\\r$`, 'm')
 	);
 	await site.picture(teacher, 'assignment/marks');
 	expect(await axe(teacher)).toEqual([]);
@@ -233,12 +206,12 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await press(teacher, t.marks.watch.play);
 	await expect.poll(() => teacher.evaluate(() => window.swarmlab.screen('mgr1'))).not.toContain('scale');
 	await teacher.goBack();
-	await row(teacher, 'Ana Lima').getByRole('button').click();
+	await row(teacher, 'Cleo').getByRole('button').click();
 	await press(teacher, `${t.marks.watch.one}: ${INCIDENT.title}`);
 	await teacher.locator('#debrief').waitFor();
 	await teacher.goBack();
 	await row(teacher, 'Ana Lima').waitFor();
-	await teacher.getByText(t.marks.watch.title('Ana Lima')).waitFor({ state: 'detached' });
+	await teacher.getByText(t.marks.watch.title('Cleo')).waitFor({ state: 'detached' });
 	const ticks = await teacher.evaluate(() =>
 		Object.entries(localStorage).flatMap(([key, text]) =>
 			key.includes('progress.') ? (JSON.parse(text as string) as { done: string[] }).done : []
@@ -272,88 +245,63 @@ it("an imported recording doesn't count for an assignment, even with the learner
 	expect([file.attempts, file.lessons[LESSON.id]?.done ?? []]).toEqual([{}, []]);
 });
 
-it("anybody can open a learner's cluster from their link", { tags: 'full' }, async () => {
-	const ana = await join(PLAN, 'Ana');
-	await openLesson(ana, `#/lesson/${LESSON.id}`);
-	await run(ana, 'mgr1', 'docker swarm init');
-	await shows(ana, 'mgr1', 'Swarm initialized');
-	await ana.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-	await press(ana, en.top.share);
-	await ana.getByRole('button', { name: shareWords.copy }).click();
-	await ana.getByRole('dialog').getByText('Link copied').first().waitFor();
-	const link = await ana.evaluate(() => navigator.clipboard.readText());
-	await ana.keyboard.press('Escape');
-	const helper = await site.open(link.replace(/.*?(?=#)/, ''));
-	await atStep(helper, 0);
-	await shows(helper, 'mgr1', 'Swarm initialized');
-	expect(await clusterChip(helper)).toBe(await clusterChip(ana));
+it('files from another assignment can be graded by their own settings, and the table can be cleared during grading', async () => {
+	const teacher = await site.open('#/class');
+	await teacher.evaluate(
+		(text) => localStorage.setItem('swarmlab.class', JSON.stringify(text)),
+		writePlan({ ...PLAN, title: 'Week 4' })
+	);
+	await teacher.reload();
+	const file = asFile('ana.json', handedIn(PLAN, 'Ana', [new Typist(LESSON, PLAN, 'Ana').solve().kept]));
+	for (const isCleared of [true, false]) {
+		await teacher.locator('main input[type=file]').first().setInputFiles(file);
+		await row(teacher, 'Ana').getByText(t.table.other).waitFor();
+		await press(teacher, t.marks.gradeOther('Week 3'));
+		await teacher.getByText(t.marks.byFiles).waitFor();
+		if (isCleared) await press(teacher, t.clear);
+	}
+	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
+	// Disable workers, to prove that the grade comes from storage after a reload and isn't computed again.
+	await teacher.addInitScript(() => (Worker.prototype.postMessage = () => {}));
+	await teacher.reload();
+	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
 });
 
-it(
-	'files from another assignment can be graded by their own settings, and the table can be cleared during grading',
-	{ tags: 'full' },
-	async () => {
-		const teacher = await site.open('#/class');
-		await teacher.evaluate(
-			(text) => localStorage.setItem('swarmlab.class', JSON.stringify(text)),
-			writePlan({ ...PLAN, title: 'Week 4' })
+it('grades each lesson from the file with the best verified work, and points out a claim that no replay confirms', async () => {
+	const plan = { ...PLAN, lessons: [LESSON.id, INCIDENT.id] };
+	const at = (hour: number, ...work: [Lesson, number][]): string =>
+		handedIn(
+			plan,
+			'Ana Lima',
+			work.map(([lesson, steps]) => new Typist(lesson, plan, 'Ana Lima', String(hour)).solve(0, steps).kept),
+			{ saved: Date.UTC(2027, 0, 1, hour) }
 		);
-		await teacher.reload();
-		const file = asFile('ana.json', handedIn(PLAN, 'Ana', [new Typist(LESSON, PLAN, 'Ana').solve().kept]));
-		for (const isCleared of [true, false]) {
-			await teacher.locator('main input[type=file]').first().setInputFiles(file);
-			await row(teacher, 'Ana').getByText(t.table.other).waitFor();
-			await press(teacher, t.marks.gradeOther('Week 3'));
-			await teacher.getByText(t.marks.byFiles).waitFor();
-			if (isCleared) await press(teacher, t.clear);
-		}
-		await row(teacher, 'Ana').getByText('10 of 10').waitFor();
-		// Disable workers, to prove that the grade comes from storage after a reload and isn't computed again.
-		await teacher.addInitScript(() => (Worker.prototype.postMessage = () => {}));
-		await teacher.reload();
-		await row(teacher, 'Ana').getByText('10 of 10').waitFor();
-	}
-);
-
-it(
-	'grades each lesson from the file with the best verified work, and points out a claim that no replay confirms',
-	{ tags: 'full' },
-	async () => {
-		const plan = { ...PLAN, lessons: [LESSON.id, INCIDENT.id] };
-		const at = (hour: number, ...work: [Lesson, number][]): string =>
-			handedIn(
-				plan,
-				'Ana Lima',
-				work.map(([lesson, steps]) => new Typist(lesson, plan, 'Ana Lima', String(hour)).solve(0, steps).kept),
-				{ saved: Date.UTC(2027, 0, 1, hour) }
-			);
-		const teacher = await site.open('#/class');
-		const files = {
-			'first.json': at(8, [LESSON, 2], [INCIDENT, 1]),
-			'second.json': at(9, [LESSON, 1]),
-			'empty.json': at(10),
-			'bens.json': handedIn(plan, 'Ana Lima', [new Typist(LESSON, plan, 'Ben').solve(0, 3).kept], {
-				saved: Date.UTC(2027, 0, 1, 11)
-			})
-		};
-		await teacher
-			.locator('main input[type=file]')
-			.first()
-			.setInputFiles(Object.entries(files).map(([name, text]) => asFile(name, text)));
-		await row(teacher, 'Ana Lima').getByText(t.marks.question).waitFor();
-		await teacher.reload();
-		await expect.poll(() => row(teacher, 'Ana Lima').textContent()).toContain(t.marks.outOf(13.33, 20));
-		expect(await teacher.locator('details li strong').allTextContents()).toEqual([
-			'bens.json',
-			'empty.json',
-			'second.json'
-		]);
-		await row(teacher, 'Ana Lima').getByRole('button').click();
-		expect(await teacher.locator('.findings li').allTextContents()).toEqual([
-			expect.stringMatching(/another file claims more steps \(bens\.json/),
-			t.marks.losses.undone(LESSON.title, STEPS - 2, 6.67)
-		]);
-		await press(teacher, `${t.marks.watch.other(0)}: ${LESSON.title}`);
-		await teacher.getByText(t.marks.watch.title('Ana Lima')).waitFor();
-	}
-);
+	const teacher = await site.open('#/class');
+	const files = {
+		'first.json': at(8, [LESSON, 2], [INCIDENT, 1]),
+		'second.json': at(9, [LESSON, 1]),
+		'empty.json': at(10),
+		'bens.json': handedIn(plan, 'Ana Lima', [new Typist(LESSON, plan, 'Ben').solve(0, 3).kept], {
+			saved: Date.UTC(2027, 0, 1, 11)
+		})
+	};
+	await teacher
+		.locator('main input[type=file]')
+		.first()
+		.setInputFiles(Object.entries(files).map(([name, text]) => asFile(name, text)));
+	await row(teacher, 'Ana Lima').getByText(t.marks.question).waitFor();
+	await teacher.reload();
+	await expect.poll(() => row(teacher, 'Ana Lima').textContent()).toContain(t.marks.outOf(13.33, 20));
+	expect(await teacher.locator('details li strong').allTextContents()).toEqual([
+		'bens.json',
+		'empty.json',
+		'second.json'
+	]);
+	await row(teacher, 'Ana Lima').getByRole('button').click();
+	expect(await teacher.locator('.findings li').allTextContents()).toEqual([
+		expect.stringMatching(/another file claims more steps \(bens\.json/),
+		t.marks.losses.undone(LESSON.title, STEPS - 2, 6.67)
+	]);
+	await press(teacher, `${t.marks.watch.other(0)}: ${LESSON.title}`);
+	await teacher.getByText(t.marks.watch.title('Ana Lima')).waitFor();
+});

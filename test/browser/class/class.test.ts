@@ -1,10 +1,10 @@
 // Tests classes: the teacher's page, the class link, and several learners on one computer.
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { csvParseRows } from 'd3';
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { signedFile } from '../../../src/classroom/progress/checksum.ts';
-import { readPlan } from '../../../src/classroom/class-plan.ts';
+import { readPlan, writePlan } from '../../../src/classroom/class-plan.ts';
 import { readProgressFile } from '../../../src/classroom/progress/progress-file.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { learnerTexts } from '../../../src/languages/en/page/learner.ts';
@@ -12,12 +12,11 @@ import { stepLinkTexts as links } from '../../../src/languages/en/page/step-link
 import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import type { Progress } from '../../../src/classroom/progress/progress.ts';
+import { byTier } from '../../support/tiers.ts';
 import { axe, textOf, useSite } from '../support/site.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { waitForAnimations, waitForPage } from '../support/waits.ts';
 import { fromMenu } from '../support/workspace.ts';
-import { widthsFor } from '../support/looks.ts';
-import { byTier } from '../../support/tiers.ts';
 
 const site = useSite().withoutMotion();
 
@@ -27,7 +26,7 @@ interface GivenFile {
 }
 
 /** A version 0.1.0 progress file with all lessons completed. The other learners' progress is a subset of it. */
-const COMPLETE = readProgressFile(readFileSync('test/support/data/progress.json', 'utf8'))!;
+const COMPLETE = readProgressFile(readFileSync('test/stored/0.1.0/progress/whole-course.json', 'utf8'))!;
 const LESSONS = ['quick-start-swarm', 'access-mesh', 'access-updates'];
 
 /** Builds the progress of a learner who has done the first `steps` steps, and viewed the solution of every seventh. */
@@ -147,30 +146,6 @@ describe('the class page', () => {
 		expect(requests.filter((request) => request !== 'GET ')).toEqual([]);
 	});
 
-	it.each([
-		['en-US', t],
-		['zh-CN', chinese]
-	])('exports a CSV that a real parser reads (%s)', { tags: 'full' }, async (locale, texts) => {
-		const page = await site.open('#/class', { locale });
-		await drop(
-			page,
-			[6, 7, 8].map((i) => fileOf(i))
-		);
-		await expect.poll(() => rows(page).count()).toBe(3);
-		const [download] = await Promise.all([
-			page.waitForEvent('download'),
-			page.getByRole('button', { name: texts.saveCsv }).click()
-		]);
-		expect(download.suggestedFilename()).toBe(texts.csv.file);
-		const python = 'import csv,json; print(json.dumps(list(csv.reader(open(0, encoding="utf-8-sig", newline="")))))';
-		const { stdout } = spawnSync('python3', ['-c', python], { input: await textOf(download), encoding: 'utf8' });
-		const [head, ...learners] = JSON.parse(stdout) as string[][];
-		expect(head!.slice(0, 2)).toEqual([texts.table.learner, texts.csv.class]);
-		expect(learners.map(([name]) => name).sort()).toEqual(["'=1+1", 'Learner 006', '李娜']);
-		expect(new Set(learners.map((row) => row.length))).toEqual(new Set([head!.length]));
-		expect(learners.find(([name]) => name === '李娜')![5]).toBe('8');
-	});
-
 	it('accepts codes and zip files, and keeps the table while the teacher views a step', async () => {
 		const { zipSync, strToU8 } = await import('fflate');
 		const page = await site.open('#/class');
@@ -229,6 +204,19 @@ describe('a class link', () => {
 	it('carries the lessons, order, language, text size and class name, and asks learners for their name once', async () => {
 		const page = await site.open('#/class');
 		await page.getByLabel(t.plan.name).fill('Networks & more');
+
+		// A chapter's box chooses all of its lessons, and the page adds up their minutes.
+		const chapter = page.getByRole('group', { name: 'Ship your app' });
+		await chapter.getByRole('checkbox').first().click();
+		const [size, ...minutes] = await chapter.locator('small').allTextContents();
+		const total = minutes.reduce((sum, text) => sum + parseInt(text), 0);
+		expect(size).toBe(en.home.size(minutes.length, total));
+		await page.getByText(t.plan.chosen(size!)).waitFor();
+		expect(await page.locator('fieldset ol li').count()).toBe(minutes.length);
+		expect(await axe(page)).toEqual([]);
+		await chapter.getByRole('checkbox').first().click();
+		await expect.poll(() => page.locator('fieldset ol li').count()).toBe(0);
+
 		const boxes = page.locator('fieldset ul input');
 		const titles = await page.locator('fieldset ul label').allTextContents();
 		await boxes.nth(4).click();
@@ -258,29 +246,22 @@ describe('a class link', () => {
 		await learner.waitForSelector('#lesson h1');
 	});
 
-	it('can include a whole chapter at once, and shows its duration', { tags: 'full' }, async () => {
-		const page = await site.open('#/class');
-		const chapter = page.getByRole('group', { name: 'Ship your app' });
-		await chapter.getByRole('checkbox').first().click();
-		const [size, ...minutes] = await chapter.locator('small').allTextContents();
-		expect(size).toBe(
-			en.home.size(
-				minutes.length,
-				minutes.reduce((sum, text) => sum + parseInt(text), 0)
-			)
-		);
-		expect(await page.locator('fieldset ol li').count()).toBe(minutes.length);
-		await page.getByText(t.plan.chosen(size!)).waitFor();
-		expect(await axe(page)).toEqual([]);
-	});
-
-	it("shows an error if it's truncated", async () => {
+	it("says if it's cut short, or names a lesson that the site lacks", async () => {
+		const link = writePlan({ name: 'Ops', lessons: ['first-swarm', 'access-mesh'], size: 100 });
 		const page = await site.open('#/class/na');
-		await expect.poll(() => page.locator('main').textContent()).toContain(t.join.broken);
+		await page.getByText(t.join.broken).waitFor();
+		for (const [plan, text] of [
+			['name=Ops&lessons=first-swarm.access-m', t.join.cut],
+			[link.replace(/\.access.*/, ''), t.join.broken],
+			['name=Ops&lessons=gone.first-swarm', t.join.unknown(['gone'])]
+		] as const) {
+			await page.goto(`${site.origin}/#/class/${plan}`);
+			await page.getByText(text).waitFor();
+		}
 	});
 });
 
-it('two learners on one computer have their own progress, answers and machines', { tags: 'full' }, async () => {
+it('two learners on one computer have their own progress, answers and machines', async () => {
 	const page = await site.open('#/class/name=Networks&lessons=first-swarm');
 	await page.getByLabel(t.join.name).fill('Ana');
 	await page.getByRole('button', { name: t.join.start }).click();
@@ -314,7 +295,7 @@ it('two learners on one computer have their own progress, answers and machines',
 	await expect.poll(running).toMatchObject({ stdout: '1\n' });
 });
 
-it("a new visit asks who's there, and leaves the last learner's work alone", { tags: 'full' }, async () => {
+it("a new visit asks who's there, and leaves the last learner's work alone", async () => {
 	const link = '#/class/name=Networks&lessons=first-swarm';
 	const page = await site.open(link);
 	const [question, header] = [page.locator('#visit'), page.locator('header #learner')];
@@ -398,7 +379,7 @@ describe('presenting', () => {
 		expect(page.url()).not.toContain('deck');
 	});
 
-	it('brings everyone to a step with a link and a QR code', { tags: 'full' }, async () => {
+	it('brings everyone to a step with a link and a QR code', async () => {
 		const page = await site.open('#/class');
 		await page.getByRole('button', { name: t.lead.title }).click();
 		await page.getByLabel(t.lead.lesson).selectOption('access-mesh');
@@ -412,42 +393,48 @@ describe('presenting', () => {
 			.poll(() => page.getByRole('img', { name: links.qr }).getAttribute('viewBox'))
 			.toBe(`0 0 ${size} ${size}`);
 		await site.picture(page, 'class-step');
-		const learner = await site.open(link.replace(/.*(?=#)/, ''));
-		await learner.getByRole('button', { name: en.top.share }).click();
-		await learner.getByRole('button', { name: links.bring }).click();
-		expect(await learner.getByRole('textbox', { name: links.bring }).inputValue()).toBe(link);
-		expect(await learner.locator('#lesson h1').textContent()).toBe(
-			(await page.locator('select').nth(1).locator('option:checked').textContent())!.replace(/^\d+\. /, '')
-		);
+		const title = (await page.locator('select').nth(1).locator('option:checked').textContent())!.replace(/^\d+\. /, '');
+		await page.goto(link);
+		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe(title);
+		await page.getByRole('button', { name: en.top.share }).click();
+		await page.getByRole('button', { name: links.bring }).click();
+		expect(await page.getByRole('textbox', { name: links.bring }).inputValue()).toBe(link);
 	});
 });
 
-it('the class pages have no serious axe violations, at any size and in both languages', { tags: 'full' }, async () => {
-	let looks = 0;
-	for (const locale of ['en-US', 'zh-CN']) {
-		const page = await site.open('#/class', { locale });
+it.each([
+	{ locale: 'en-US', texts: t, colorScheme: 'light', width: 1440 },
+	{ locale: 'zh-CN', texts: chinese, colorScheme: 'dark', width: 390 }
+] as const)(
+	'in $locale, the class pages fit, pass axe, and save a safe CSV',
+	async ({ locale, texts, colorScheme, width }) => {
+		const page = await site.open('#/class', { locale, colorScheme });
 		await drop(
 			page,
-			Array.from({ length: 12 }, (_, i) => fileOf(i))
+			[6, 7, 8].map((i) => fileOf(i))
 		);
-		await expect.poll(() => rows(page).count()).toBe(12);
-		for (const colorScheme of ['light', 'dark'] as const) {
-			for (const width of widthsFor([1440, 1024, 390], colorScheme, locale)) {
-				await page.emulateMedia({ colorScheme });
-				await page.setViewportSize({ width, height: 900 });
-				for (const hash of ['#/class', '#/class/name=Networks&lessons=first-swarm.access-mesh']) {
-					await page.evaluate((to) => (location.hash = to), hash);
-					await page.waitForSelector(hash === '#/class' ? 'main table' : 'main form');
-					await waitForAnimations(page);
-					await site.picture(page, `class-${hash.length > 8 ? 'join-' : ''}${locale}-${colorScheme}-${width}`);
-					expect(await axe(page), `${hash} ${locale} ${colorScheme} ${width}`).toEqual([]);
-					expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
-					looks++;
-				}
+		await expect.poll(() => rows(page).count()).toBe(3);
+		const [download] = await Promise.all([
+			page.waitForEvent('download'),
+			page.getByRole('button', { name: texts.saveCsv }).click()
+		]);
+		expect(download.suggestedFilename()).toBe(texts.csv.file);
+		const [head, ...learners] = csvParseRows((await textOf(download)).replace(/^\ufeff/, ''));
+		expect(head!.slice(0, 2)).toEqual([texts.table.learner, texts.csv.class]);
+		expect(learners.map(([name]) => name).sort()).toEqual(["'=1+1", 'Learner 006', '李娜']);
+		expect(new Set(learners.map((row) => row.length))).toEqual(new Set([head!.length]));
+		expect(learners.find(([name]) => name === '李娜')![5]).toBe('8');
+
+		for (const one of byTier([width], [1440, 1024, 390])) {
+			await page.setViewportSize({ width: one, height: 900 });
+			for (const hash of ['#/class', '#/class/name=Networks&lessons=first-swarm.access-mesh']) {
+				await page.evaluate((to) => (location.hash = to), hash);
+				await page.waitForSelector(hash === '#/class' ? 'main table' : 'main form');
+				await waitForAnimations(page);
+				await site.picture(page, `class-${hash.length > 8 ? 'join-' : ''}${locale}-${one}`);
+				expect(await axe(page), `${hash} at ${one} px`).toEqual([]);
+				expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
 			}
 		}
-		await page.context().close();
 	}
-	console.log(`class pages: axe looked ${looks} times`);
-	expect(looks).toBe(byTier(12, 24));
-});
+);

@@ -1,46 +1,18 @@
 // Plays a teacher's day, from choosing a plan to the homework's marks.
 import { readdirSync, readFileSync } from 'node:fs';
-import type { BrowserContext, Page } from 'playwright';
+import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { projector } from '../../../src/languages/en/class/projector.ts';
 import { incident } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
-import { axe, enterTerminal, prompted, screen, shows, textOf, typeLine, useSite } from '../support/site.ts';
-import { waitForPage } from '../support/waits.ts';
-import { openRoom, press, PUBLISHED_HOST, says } from './room.ts';
+import { axe, enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+import { download, openLesson, openRoom, press, PUBLISHED_HOST, runLine, says, signIn, visit } from './room.ts';
 
 const site = useSite().withoutMotion();
 const INCIDENT = 'incident-every-power-cut';
 const TYPO = 'docker swarm innit';
-
-async function visit(computer: BrowserContext, address: string): Promise<Page> {
-	const page = await computer.newPage();
-	await page.goto(address);
-	return page;
-}
-
-async function signIn(page: Page, name: string): Promise<Page> {
-	await page.getByLabel(t.join.name).fill(name);
-	await press(page, t.join.start);
-	await page.locator('#learner', { hasText: name }).waitFor();
-	return page;
-}
-
-async function openLesson(page: Page, id: string): Promise<void> {
-	await page.evaluate((to) => (location.hash = to), `#/lesson/${id}`);
-	await page.locator('#lesson').waitFor();
-	await waitForPage(page);
-}
-
-async function run(page: Page, ...lines: string[]): Promise<void> {
-	await enterTerminal(page, 'mgr1');
-	for (const line of lines) {
-		await prompted(page, 'mgr1');
-		await typeLine(page, line);
-	}
-}
 
 async function askForHelp(page: Page): Promise<void> {
 	await press(page, t.live.ask.button);
@@ -49,12 +21,7 @@ async function askForHelp(page: Page): Promise<void> {
 	await press(page, t.live.ask.confirm.yes);
 }
 
-async function download(page: Page, button: string): Promise<string> {
-	const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-	return textOf(file);
-}
-
-it('a plan, a shared seat, requests for help, a restart and homework from home end in the right marks', async () => {
+it('a plan, a shared seat, requests for help and homework from home end in the right marks', async () => {
 	const room = await openRoom(site);
 	const { link, secret, base } = room.server;
 	const teacher = await visit(await room.computer(), room.server.teacher);
@@ -69,7 +36,7 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	const ana = await signIn(await visit(seat, link), 'Ana Lima');
 	expect(await ana.evaluate(() => isSecureContext)).toBe(false);
 	await openLesson(ana, 'first-swarm');
-	await run(ana, 'docker swarm init');
+	await runLine(ana, 'docker swarm init');
 	await says(teacher, '#room', `Ana Lima ${t.legend.done}`);
 	await ana.close();
 	const ben = await seat.newPage();
@@ -85,7 +52,10 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	const cleo = await signIn(await visit(await room.computer(), link), 'Cleo Wang');
 	for (const page of [ben, cleo]) {
 		await openLesson(page, 'first-swarm');
-		await run(page, 'echo my notes > notes.txt', ...Array<string>(9).fill('ls'), TYPO);
+		await prompted(page, 'mgr1');
+		const lines = ['echo my notes > notes.txt', ...Array<string>(9).fill('ls')];
+		await page.evaluate((text) => window.swarmlab.type(text), `${lines.join('\r')}\r`);
+		await runLine(page, TYPO);
 	}
 	for (const text of ['Ben Okafor', 'Cleo Wang', 'Create a swarm on mgr1']) await says(teacher, '#room .stuck', text);
 	expect(await teacher.locator('#room .stuck').count()).toBe(1);
@@ -95,15 +65,10 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	expect(sent.join()).not.toContain('Ana Lima');
 	expect(sent.join() + readFileSync(room.file, 'utf8')).not.toMatch(/innit|notes\.txt|"inputs"/);
 
-	// Ben asks before the server dies, and Cleo while it's down.
 	await askForHelp(ben);
 	await says(ben, '#live', t.live.ask.state.waiting);
 	await site.picture(ben, 'day/waiting');
-	await room.server.stop('SIGKILL');
 	await askForHelp(cleo);
-	await says(cleo, '#live', t.live.ask.state.sending);
-	await room.restart();
-	await teacher.reload();
 	await expect.poll(() => teacher.locator('#requests strong').allTextContents()).toEqual(['Ben Okafor', 'Cleo Wang']);
 	await site.picture(teacher, 'day/requests');
 	expect(await axe(teacher)).toEqual([]);
@@ -130,7 +95,9 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	await failed.getByRole('button').click();
 	await shows(teacher, 'mgr1', 'unknown command');
 	await timeline.press('End');
-	await run(teacher, 'tr a-z A-Z < notes.txt; docker swarm init');
+	await enterTerminal(teacher, 'mgr1');
+	await prompted(teacher, 'mgr1');
+	await typeLine(teacher, 'tr a-z A-Z < notes.txt; docker swarm init');
 	await shows(teacher, 'mgr1', 'MY NOTES');
 	await says(teacher, '#goals', en.goals.stepDone);
 	expect(await screen(ben, 'mgr1')).not.toContain('Swarm initialized');
@@ -147,7 +114,7 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 	await ben.getByText(t.live.ask.state.waiting).waitFor({ state: 'detached' });
 	expect(readdirSync(`${room.file}.help`)).toEqual([]);
 	expect(await teacher.evaluate(() => Object.keys(localStorage).join())).not.toMatch(/world|progress/);
-	await run(ben, 'docker swarm init');
+	await runLine(ben, 'docker swarm init');
 	await says(teacher, '#room', `Ben Okafor ${t.legend.done}`);
 	await ben.close();
 
@@ -176,9 +143,7 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 
 	const home = await signIn(await visit(await room.computer(), await homework.inputValue()), 'Ana Lima');
 	await openLesson(home, INCIDENT);
-	await home.evaluate(() => window.swarmlab.speed(10));
-	await run(home, 'docker service scale $(docker service ls -q)=6');
-	await shows(home, 'mgr1', 'converged');
+	await runLine(home, 'docker service scale $(docker service ls -q)=6');
 	await press(home, incident.fixed);
 	await press(home, incident.diagnosis.skip);
 	const buffer = Buffer.from(await download(home, t.handIn.save));

@@ -8,13 +8,12 @@ import { writePlan, type ClassPlan } from '../../../src/classroom/class-plan.ts'
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { incident } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
 import { startClass } from '../../cli/class/running.ts';
-import { axe, enterTerminal, prompted, textOf, typeLine, useSite } from '../support/site.ts';
+import { axe, enterTerminal, prompted, typeLine, useSite } from '../support/site.ts';
 import { openSteps } from '../support/steps.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
-import { chooseLanguage } from '../support/workspace.ts';
+import { download, goTo, press, says, signIn as enterName } from './room.ts';
 
 const site = useSite().withoutMotion();
 const PLAN: ClassPlan = {
@@ -26,17 +25,8 @@ const PLAN: ClassPlan = {
 };
 const CARD = 'section:has(> div > #assignment)';
 
-const press = (page: Page, name: string | RegExp): Promise<void> =>
-	page.getByRole('button', { name, exact: true }).first().click();
-const says = (page: Page, selector: string, text: string): Promise<void> =>
-	expect.poll(async () => (await page.locator(selector).allTextContents()).join().replace(/\s+/g, ' ')).toContain(text);
-const goTo = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
-
 async function signIn(page: Page, name: string, number = ''): Promise<Page> {
-	await page.getByLabel(t.join.name).fill(name);
-	await page.getByLabel(t.join.number).fill(number);
-	await site.picture(page, 'hand-in/join');
-	await press(page, t.join.start);
+	await enterName(page, name, number);
 	await page.locator(CARD).waitFor();
 	return page;
 }
@@ -61,11 +51,6 @@ async function stuck(page: Page, name: string): Promise<void> {
 async function answer(page: Page, question: string, button: string): Promise<void> {
 	await says(page, 'dialog[open]', question);
 	await page.locator('dialog[open]').getByRole('button', { name: button }).click();
-}
-
-async function saved(page: Page, button: string): Promise<string> {
-	const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-	return textOf(download);
 }
 
 it("goes from the teacher's link through a lesson and a live hand-in to the CSV", async () => {
@@ -134,7 +119,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await teacher.reload();
 	for (const text of [t.marks.verdicts.verified, '3.33 of 10']) await says(teacher, 'tbody', text);
 	expect(await teacher.locator('tbody tr').count()).toBe(1);
-	const csv = await saved(teacher, t.saveCsv);
+	const csv = await download(teacher, t.saveCsv);
 	expect(csv).toMatch(/Ana Müller,.*,Verified,.*,3\.33,10,/);
 	expect(csv).toContain(',s4711');
 	await says(teacher, 'tbody', t.table.skippedSome);
@@ -145,7 +130,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await teacher.keyboard.press('Enter');
 	await teacher.reload();
 	await says(teacher, 'tbody', '8 of 10');
-	expect(await saved(teacher, t.saveCsv)).toContain(`,8,10,3.33,s4711,${t.marks.changes.points(3.33)}`);
+	expect(await download(teacher, t.saveCsv)).toContain(`,8,10,3.33,s4711,${t.marks.changes.points(3.33)}`);
 
 	// On another computer, Ana has no work. She cancels the empty hand-in by keyboard, and then submits it anyway.
 	const seat = await signIn(await open(server.link), 'Ana Müller', 's4711');
@@ -166,7 +151,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await teacher.getByLabel(t.marks.edit.sameAs).selectOption({ index: 1 });
 	await press(teacher, t.marks.edit.merge);
 	await expect.poll(() => teacher.locator('tbody tr').count()).toBe(1);
-	expect(await saved(teacher, t.saveCsv)).toContain(',8,10,3.33,s4711,');
+	expect(await download(teacher, t.saveCsv)).toContain(',8,10,3.33,s4711,');
 
 	// Next week's homework starts without hand-ins, and this week's marks stay available.
 	await press(teacher, t.homework.title);
@@ -181,110 +166,95 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await says(teacher, 'tbody', '8 of 10');
 	await teacher.getByRole('img', { name: t.table.cell(2, 6, 0) }).waitFor();
 	await teacher.getByText(t.marks.ready).waitFor();
-	expect(await saved(teacher, t.saveCsv)).toContain(',8,10,3.33,s4711,');
+	expect(await download(teacher, t.saveCsv)).toContain(',8,10,3.33,s4711,');
 });
 
-it(
-	'warns that a jump, a solution or a debrief costs points, and declining costs nothing',
-	{ tags: 'full' },
-	async () => {
-		const ana = await learner('Ana');
-		await goTo(ana, '#/lesson/first-swarm/service');
-		await answer(ana, t.cost.played(2, 3.33), t.cost.play.no);
-		await says(ana, '#lesson h1', 'Create a swarm');
-		await waitForPage(ana);
-		await stuck(ana, en.step.stuck.solution);
-		await ana.locator('dialog[open]').waitFor();
-		await site.picture(ana, 'hand-in/cost');
-		await answer(ana, t.cost.seen(1.67), t.cost.see.no);
-		await (await openSteps(ana)).nth(3).click();
-		await answer(ana, t.cost.played(3, 5), en.step.jumpNo);
-		await doFirstStep(ana);
-		await stuck(ana, en.step.nextAnyway);
-		await answer(ana, t.cost.played(1, 1.67), t.cost.play.yes);
-		await says(ana, '#lesson h1', 'Run a web server');
-		await (await openSteps(ana)).first().click();
-		await stuck(ana, en.step.stuck.solution);
-		await answer(ana, t.cost.seenAfter(1.67), t.cost.see.no);
+it('warns that a jump, a solution or a debrief costs points, and declining costs nothing', async () => {
+	const ana = await learner('Ana');
+	await goTo(ana, '#/lesson/first-swarm/service');
+	await answer(ana, t.cost.played(2, 3.33), t.cost.play.no);
+	await says(ana, '#lesson h1', 'Create a swarm');
+	await waitForPage(ana);
+	await stuck(ana, en.step.stuck.solution);
+	await ana.locator('dialog[open]').waitFor();
+	await site.picture(ana, 'hand-in/cost');
+	await answer(ana, t.cost.seen(1.67), t.cost.see.no);
+	await (await openSteps(ana)).nth(3).click();
+	await answer(ana, t.cost.played(3, 5), en.step.jumpNo);
+	await doFirstStep(ana);
+	await stuck(ana, en.step.nextAnyway);
+	await answer(ana, t.cost.played(1, 1.67), t.cost.play.yes);
+	await says(ana, '#lesson h1', 'Run a web server');
+	await (await openSteps(ana)).first().click();
+	await stuck(ana, en.step.stuck.solution);
+	await answer(ana, t.cost.seenAfter(1.67), t.cost.see.no);
 
-		await goTo(ana, '#/');
-		await says(ana, CARD, t.handIn.total(1.67, 20));
-		await site.picture(ana, 'hand-in/home');
-		expect(await axe(ana)).toEqual([]);
-		await press(ana, t.handIn.againIn('Your first swarm'));
-		await says(ana, '#lesson h1', 'Create a swarm');
-		await waitForPage(ana);
-		const now = (): Promise<number> => ana.evaluate(() => window.swarmlab.now);
-		await expect.poll(now).toBeGreaterThan((await now()) + 500);
+	await goTo(ana, '#/');
+	await says(ana, CARD, t.handIn.total(1.67, 20));
+	await site.picture(ana, 'hand-in/home');
+	expect(await axe(ana)).toEqual([]);
+	await press(ana, t.handIn.againIn('Your first swarm'));
+	await says(ana, '#lesson h1', 'Create a swarm');
+	await waitForPage(ana);
+	const now = (): Promise<number> => ana.evaluate(() => window.swarmlab.now);
+	await expect.poll(now).toBeGreaterThan((await now()) + 500);
 
-		await goTo(ana, '#/lesson/incident-old-prices');
-		await ana.getByRole('button', { name: incident.fixed }).waitFor();
-		await waitForPage(ana);
-		await stuck(ana, incident.giveUp);
-		await answer(ana, t.cost.seen(10), t.cost.see.yes);
-		await ana.getByRole('button', { name: incident.diagnosis.skip }).click();
-		await ana.locator('#debrief').waitFor();
-		await says(ana, CARD, t.handIn.total(1.67, 20));
-		await chooseLanguage(ana, 'zh-CN');
-		await ana.emulateMedia({ colorScheme: 'dark' });
-		for (const width of [1024, 390]) {
-			await ana.setViewportSize({ width, height: 800 });
-			await says(ana, CARD, chinese.handIn.save);
-			await site.picture(ana, `hand-in/end-${width}`);
-		}
+	await goTo(ana, '#/lesson/incident-old-prices');
+	await ana.getByRole('button', { name: incident.fixed }).waitFor();
+	await waitForPage(ana);
+	await stuck(ana, incident.giveUp);
+	await answer(ana, t.cost.seen(10), t.cost.see.yes);
+	await ana.getByRole('button', { name: incident.diagnosis.skip }).click();
+	await ana.locator('#debrief').waitFor();
+	await says(ana, CARD, t.handIn.total(1.67, 20));
+});
+
+it("reminds learners of work that isn't handed in, and continues under the name in an opened file", async () => {
+	const ana = await learner('Ana Müller', '007');
+	await doFirstStep(ana);
+	await ana.addInitScript(() => {
+		navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));
+	});
+	await ana.reload();
+	await says(ana, '.note', t.handIn.reminder);
+	await ana.locator('[data-persists]').waitFor();
+	await goTo(ana, `#/class/${writePlan({ ...PLAN, title: 'Week 4' })}`);
+	await confirmLearner(ana, 'Ana Müller');
+	await says(ana, 'main', t.join.replaces('Ana Müller'));
+	const file = await download(ana, t.handIn.save);
+	await says(ana, CARD, t.handIn.saved);
+	const { learner: owner, attempts } = JSON.parse(file) as { learner: object; attempts: object };
+	expect(owner).toMatchObject({ name: 'Ana Müller', number: '007' });
+
+	// A second learner with the same name on this computer gets separate work, and can correct her student ID.
+	await goTo(ana, '#/class/new');
+	await says(ana, 'h1', t.join.newLearner);
+	await signIn(ana, 'Ana Müller', '00');
+	await says(ana, CARD, t.handIn.total(0, 20));
+	await press(ana, t.handIn.save);
+	await answer(ana, t.handIn.nothing.text, t.handIn.nothing.no);
+	expect(await ana.locator(CARD).textContent()).not.toContain(t.handIn.saved);
+	await goTo(ana, '#/class/learners');
+	await ana.getByLabel(t.join.numberOf('Ana Müller')).fill('008');
+	for (const number of ['007', '008']) await says(ana, 'main button', `Ana Müller (${number})`);
+	await ana.context().close();
+
+	for (const hasWork of [false, true]) {
+		const page = await learner('Ana Mueller');
+		if (hasWork) await doFirstStep(page);
+		await page
+			.locator('input[type=file]')
+			.first()
+			.setInputFiles({ name: 'ana.json', mimeType: 'application/json', buffer: Buffer.from(file) });
+		await answer(page, t.owner.title('Ana Müller'), t.owner.yes('Ana Müller'));
+		await page.getByText(en.learner.as('Ana Müller', 'Networks')).waitFor();
+		await says(page, CARD, t.handIn.total(1.67, 20));
+		const again = await download(page, t.handIn.save);
+		expect(JSON.parse(again)).toMatchObject({ learner: owner, attempts });
+		expect(again).not.toContain('"from"');
+		await goTo(page, '#/class/learners');
+		await says(page, 'h1', t.join.who);
+		expect(await page.getByText(t.join.goOn('Ana Mueller')).count()).toBe(Number(hasWork));
+		await page.context().close();
 	}
-);
-
-it(
-	"reminds learners of work that isn't handed in, and continues under the name in an opened file",
-	{ tags: 'full' },
-	async () => {
-		const ana = await learner('Ana Müller', '007');
-		await doFirstStep(ana);
-		await ana.addInitScript(() => {
-			navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));
-		});
-		await ana.reload();
-		await says(ana, '.note', t.handIn.reminder);
-		await ana.locator('[data-persists]').waitFor();
-		await goTo(ana, `#/class/${writePlan({ ...PLAN, title: 'Week 4' })}`);
-		await confirmLearner(ana, 'Ana Müller');
-		await says(ana, 'main', t.join.replaces('Ana Müller'));
-		const file = await saved(ana, t.handIn.save);
-		await says(ana, CARD, t.handIn.saved);
-		const { learner: owner, attempts } = JSON.parse(file) as { learner: object; attempts: object };
-		expect(owner).toMatchObject({ name: 'Ana Müller', number: '007' });
-
-		// A second learner with the same name on this computer gets separate work, and can correct her student ID.
-		await goTo(ana, '#/class/new');
-		await says(ana, 'h1', t.join.newLearner);
-		await signIn(ana, 'Ana Müller', '00');
-		await says(ana, CARD, t.handIn.total(0, 20));
-		await press(ana, t.handIn.save);
-		await answer(ana, t.handIn.nothing.text, t.handIn.nothing.no);
-		expect(await ana.locator(CARD).textContent()).not.toContain(t.handIn.saved);
-		await goTo(ana, '#/class/learners');
-		await ana.getByLabel(t.join.numberOf('Ana Müller')).fill('008');
-		for (const number of ['007', '008']) await says(ana, 'main button', `Ana Müller (${number})`);
-		await ana.context().close();
-
-		for (const hasWork of [false, true]) {
-			const page = await learner('Ana Mueller');
-			if (hasWork) await doFirstStep(page);
-			await page
-				.locator('input[type=file]')
-				.first()
-				.setInputFiles({ name: 'ana.json', mimeType: 'application/json', buffer: Buffer.from(file) });
-			await answer(page, t.owner.title('Ana Müller'), t.owner.yes('Ana Müller'));
-			await page.getByText(en.learner.as('Ana Müller', 'Networks')).waitFor();
-			await says(page, CARD, t.handIn.total(1.67, 20));
-			const again = await saved(page, t.handIn.save);
-			expect(JSON.parse(again)).toMatchObject({ learner: owner, attempts });
-			expect(again).not.toContain('"from"');
-			await goTo(page, '#/class/learners');
-			await says(page, 'h1', t.join.who);
-			expect(await page.getByText(t.join.goOn('Ana Mueller')).count()).toBe(Number(hasWork));
-			await page.context().close();
-		}
-	}
-);
+});

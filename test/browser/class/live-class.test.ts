@@ -6,97 +6,105 @@ import { signedFile } from '../../../src/classroom/progress/checksum.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { playClass } from '../../cli/class/play-class.ts';
+import { byTier } from '../../support/tiers.ts';
 import { axe, enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 import { openRoom, press, says } from './room.ts';
 
 const site = useSite().withoutMotion();
+const LEARNERS = byTier(40, 200);
 const votes = (page: Page) => expect.poll(() => page.locator('#answers b').allTextContents());
 
-it(
-	'a teacher follows two learners over plain http, brings them to a step, and loses nothing in a crash',
-	{ tags: 'full' },
-	async () => {
-		const room = await openRoom(site, 'lessons/first-swarm', 'lessons/access-mesh');
-		const { server, file } = room;
-		const open = async (address: string, loaded = new Set<string>()): Promise<Page> => {
-			const page = await (await room.computer()).newPage();
-			page.on('requestfinished', (request) => loaded.add(new URL(request.url()).pathname.slice(1)));
-			await page.goto(address);
-			return page;
-		};
+it('a teacher follows two learners over plain http, and no work or request for help is lost in a crash', async () => {
+	const room = await openRoom(site, 'lessons/first-swarm');
+	const { server, file } = room;
+	const open = async (address: string, loaded?: Set<string>): Promise<Page> => {
+		const page = await (await room.computer({ preloads: loaded !== undefined })).newPage();
+		page.on('requestfinished', (request) => loaded?.add(new URL(request.url()).pathname.slice(1)));
+		await page.goto(address);
+		return page;
+	};
 
-		const teacher = await open(server.teacher);
-		expect(await teacher.getByLabel(t.live.link).inputValue()).toBe(server.link);
-		expect(teacher.url()).not.toContain(server.secret);
-		const loaded = new Set<string>();
-		const ana = await open(server.link, loaded);
-		const ben = await open(server.link);
-		expect(await ana.evaluate(() => isSecureContext)).toBe(false);
-		await says(ana, 'main', t.live.sent);
-		expect([...loaded].filter((path) => path.endsWith('/work'))).toEqual([]);
-		for (const [page, name] of [
-			[ana, 'Ana'],
-			[ben, '<b>Ben</b>']
-		] as const) {
-			await page.getByLabel(t.join.name).fill(name);
-			await press(page, t.join.start);
-			await says(teacher, '#room', name);
-		}
-		await press(teacher, t.plan.title);
-		await teacher.getByLabel(t.plan.name).pressSequentially('Friday ');
-		await says(ben, '#live', t.live.inside('Friday Networks'));
-
-		// Wait until the site's files have been loaded, and then kill the server before Ana opens her first lesson.
-		const files = Object.keys((await (await fetch(new URL('/files.json', server.base))).json()) as object);
-		await expect.poll(() => files.filter((name) => IMMUTABLE_FILE.test(name) && !loaded.has(name))).toEqual([]);
-		await server.stop('SIGKILL');
-		await ana.evaluate(() => (location.hash = '#/lesson/first-swarm'));
-		await enterTerminal(ana, 'mgr1');
-		await prompted(ana, 'mgr1');
-		await typeLine(ana, 'docker swarm init # private');
-		await shows(ana, 'mgr1', 'Swarm initialized');
-		await says(ana, '#live', t.live.trouble.lost);
-		await says(teacher, '#room', t.live.stopped);
-		await room.restart();
-		await says(teacher, '.group:has-text("Create a swarm")', `Ana ${t.legend.done}`);
-		await teacher.reload();
-		await says(teacher, 'h1', 'Friday Networks');
-
-		await press(teacher, t.lead.title);
-		await teacher.locator('.panel select').first().selectOption('first-swarm');
-		await teacher.locator('.panel select').last().selectOption('lose');
-		await press(teacher, en.stepLink.bring);
-		for (const page of [ana, ben]) await says(page, '#live', t.live.offer('Your first swarm', 'Cut the power'));
-		await site.picture(ana, 'live/offer');
-		await press(ana, t.live.go);
-		await says(teacher, '.group:has-text("Cut the power")', 'Ana');
-		await waitForPage(ana);
-		await ana.locator('.ask [data-answers] button').nth(1).click();
-		await votes(teacher).toEqual(['0', '1', '0']);
-		expect(await ana.locator('#live .note').count()).toBe(0);
-		expect(readFileSync(file, 'utf8')).not.toContain('private');
-		expect(await axe(teacher)).toEqual([]);
-
-		await ben.evaluate(() => (location.hash = '#/class/teacher=guess'));
-		await says(ben, 'main', t.live.needsSecret);
-		expect(await ben.locator('main').textContent()).not.toContain('Ana');
-		await ben.evaluate(() => (location.hash = '#/class/learners'));
-		await press(ben, t.join.leave('Friday Networks'));
-		await says(ben, '#live', t.live.outside('Friday Networks'));
+	const teacher = await open(server.teacher);
+	expect(await teacher.getByLabel(t.live.link).inputValue()).toBe(server.link);
+	expect(teacher.url()).not.toContain(server.secret);
+	const loaded = new Set<string>();
+	const ana = await open(server.link, loaded);
+	const ben = await open(server.link);
+	expect(await ana.evaluate(() => isSecureContext)).toBe(false);
+	await says(ana, 'main', t.live.sent);
+	expect([...loaded].filter((path) => path.endsWith('/work'))).toEqual([]);
+	for (const [page, name] of [
+		[ana, 'Ana'],
+		[ben, '<b>Ben</b>']
+	] as const) {
+		await page.getByLabel(t.join.name).fill(name);
+		await press(page, t.join.start);
+		await says(teacher, '#room', name);
 	}
-);
+	await press(teacher, t.plan.title);
+	await teacher.getByLabel(t.plan.name).pressSequentially('Friday ');
+	await says(ben, '#live', t.live.inside('Friday Networks'));
 
-it(
-	"200 learners lose nothing when 30 ask for help and the server is killed, and can't access each other's data",
-	{ tags: 'full' },
-	async () => {
-		const outcome = await playClass(await site.browser.newPage(), 200, 2);
-		console.log(outcome);
-		expect(outcome).toMatchObject({ lost: 0, unseen: 0, requests: 30, attempts: 840, breaches: 0 });
-		expect(outcome.changes).toBeGreaterThan(200);
-	}
-);
+	// Wait until the site's files have been loaded, and then kill the server before Ana opens her first lesson.
+	const files = Object.keys((await (await fetch(new URL('/files.json', server.base))).json()) as object);
+	await expect.poll(() => files.filter((name) => IMMUTABLE_FILE.test(name) && !loaded.has(name))).toEqual([]);
+	await server.stop('SIGKILL');
+	await ana.evaluate(() => (location.hash = '#/lesson/first-swarm'));
+	await enterTerminal(ana, 'mgr1');
+	await prompted(ana, 'mgr1');
+	await typeLine(ana, 'docker swarm init # private');
+	await shows(ana, 'mgr1', 'Swarm initialized');
+	await says(ana, '#live', t.live.trouble.lost);
+	await says(teacher, '#room', t.live.stopped);
+	await press(ana, en.step.stuck.title);
+	await ana.getByRole('menuitem', { name: t.live.ask.button }).click();
+	await press(ana, t.live.ask.confirm.yes);
+	await says(ana, '#live', t.live.ask.state.sending);
+	await room.restart();
+	await says(teacher, '#requests', 'Ana');
+	await press(ana, t.live.ask.withdraw);
+	await says(teacher, '.group:has-text("Create a swarm")', `Ana ${t.legend.done}`);
+	await teacher.reload();
+	await says(teacher, 'h1', 'Friday Networks');
+
+	await press(teacher, t.lead.title);
+	await teacher.locator('.panel select').first().selectOption('first-swarm');
+	await teacher.locator('.panel select').last().selectOption('lose');
+	await press(teacher, en.stepLink.bring);
+	for (const page of [ana, ben]) await says(page, '#live', t.live.offer('Your first swarm', 'Cut the power'));
+	await site.picture(ana, 'live/offer');
+	await ana.evaluate(() => window.swarmlab.speed(25));
+	await press(ana, t.live.go);
+	await says(teacher, '.group:has-text("Cut the power")', 'Ana');
+	await waitForPage(ana);
+	await ana.evaluate(() => window.swarmlab.speed(1));
+	await ana.locator('.ask [data-answers] button').nth(1).click();
+	await votes(teacher).toEqual(['0', '1', '0']);
+	expect(await ana.locator('#live .note').count()).toBe(0);
+	expect(readFileSync(file, 'utf8')).not.toContain('private');
+	expect(await axe(teacher)).toEqual([]);
+
+	await ben.evaluate(() => (location.hash = '#/class/teacher=guess'));
+	await says(ben, 'main', t.live.needsSecret);
+	expect(await ben.locator('main').textContent()).not.toContain('Ana');
+	await ben.evaluate(() => (location.hash = '#/class/learners'));
+	await press(ben, t.join.leave('Friday Networks'));
+	await says(ben, '#live', t.live.outside('Friday Networks'));
+});
+
+it(`${LEARNERS} learners lose nothing when 30 ask for help and the server is killed, and can't access each other's data`, async () => {
+	const outcome = await playClass(await site.browser.newPage(), LEARNERS, 2);
+	console.log(outcome);
+	expect(outcome).toMatchObject({
+		lost: 0,
+		unseen: 0,
+		requests: 30,
+		attempts: LEARNERS * 4 + (LEARNERS / 10) * 2,
+		breaches: 0
+	});
+	expect(outcome.changes).toBeGreaterThan(LEARNERS);
+});
 
 it('without a server, the class page keeps its table, answers and roster, and loads nothing for live classes', async () => {
 	const page = await site.open('#/class');

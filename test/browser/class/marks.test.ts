@@ -110,44 +110,40 @@ it("a teacher's corrections to the marks for a Moodle download survive a reload,
 	expect(await page.locator('dialog[open]').evaluate((one) => one.scrollWidth <= one.clientWidth)).toBe(true);
 });
 
-it(
-	'a refused or stopped replay earns no points until it finishes, or the teacher awards some',
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open('#/class');
-		const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
-		const row = (name: string) => page.locator('tbody tr', { hasText: name });
-		const add = (name: string, days: number): Promise<void> => {
-			const attempt = withPause(new Typist(LESSON, PLAN, name).solve(0, 3).kept, days * DAY_MS);
-			const buffer = Buffer.from(handedIn(PLAN, name, [attempt], { id: name }));
-			return page
-				.locator('main input[type=file]')
-				.first()
-				.setInputFiles({ name: `${name}.json`, mimeType: 'application/json', buffer });
-		};
-		const marks = async (): Promise<string[]> => {
-			const [download] = await Promise.all([page.waitForEvent('download'), press(t.saveCsv)]);
-			return csvParse(await textOf(download)).map((one) => `${one['Verdict']}: ${one['Points']}`);
-		};
-		await add('Ana', 30);
-		await row('Ana').getByText(t.marks.verdicts.ungraded).last().waitFor();
-		await add('Ben', 1);
-		await press(t.marks.stop);
-		await page.getByText(t.marks.ungraded(2)).waitFor();
-		expect(await marks()).toEqual(['Not graded yet: ', 'Not graded yet: ']);
-		await site.picture(page, 'marks/ungraded');
+it('a refused or stopped replay earns no points until it finishes, or the teacher awards some', async () => {
+	const page = await site.open('#/class');
+	const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+	const row = (name: string) => page.locator('tbody tr', { hasText: name });
+	const add = (name: string, days: number): Promise<void> => {
+		const attempt = withPause(new Typist(LESSON, PLAN, name).solve(0, 3).kept, days * DAY_MS);
+		const buffer = Buffer.from(handedIn(PLAN, name, [attempt], { id: name }));
+		return page
+			.locator('main input[type=file]')
+			.first()
+			.setInputFiles({ name: `${name}.json`, mimeType: 'application/json', buffer });
+	};
+	const marks = async (): Promise<string[]> => {
+		const [download] = await Promise.all([page.waitForEvent('download'), press(t.saveCsv)]);
+		return csvParse(await textOf(download)).map((one) => `${one['Verdict']}: ${one['Points']}`);
+	};
+	await add('Ana', 30);
+	await row('Ana').getByText(t.marks.verdicts.ungraded).last().waitFor();
+	await add('Ben', 1);
+	await press(t.marks.stop);
+	await page.getByText(t.marks.ungraded(2)).waitFor();
+	expect(await marks()).toEqual(['Not graded yet: ', 'Not graded yet: ']);
+	await site.picture(page, 'marks/ungraded');
 
-		// Saving Ben's row unchanged must not prevent it from being graded.
-		for (const [name, points] of [
-			['Ana', '7'],
-			['Ben', '']
-		] as const) {
-			await row(name).getByRole('button').click();
-			await page.getByText(t.marks.edit.title).click();
-			await page.getByRole('spinbutton').fill(points);
-			await press(t.marks.edit.save);
-		}
-		await press(t.marks.again);
-		expect(await marks()).toEqual(['Partly verified: 7', `Verified: ${Math.round(3000 / LESSON.steps.length) / 100}`]);
+	// Saving Ben's row unchanged must not prevent it from being graded.
+	for (const [name, points] of [
+		['Ana', '7'],
+		['Ben', '']
+	] as const) {
+		await row(name).getByRole('button').click();
+		await page.getByText(t.marks.edit.title).click();
+		await page.getByRole('spinbutton').fill(points);
+		await press(t.marks.edit.save);
 	}
-);
+	await press(t.marks.again);
+	expect(await marks()).toEqual(['Partly verified: 7', `Verified: ${Math.round(3000 / LESSON.steps.length) / 100}`]);
+});

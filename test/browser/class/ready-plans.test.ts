@@ -14,30 +14,26 @@ const site = useSite().withoutMotion();
 it.each([
 	['en-US', en],
 	['zh-CN', zhCN]
-])(
-	"each ready plan prints on one page, and can become the teacher's class (%s)",
-	{ tags: 'full' },
-	async (locale, t) => {
-		const page = await site.open('#/class', { locale });
-		const choices = page.getByRole('navigation', { name: t.ready.title }).getByRole('link');
-		const linkedLessons = async (place: string): Promise<readonly string[]> =>
-			readPlan((await page.locator(`${place} .link input`).inputValue()).split('#/class/')[1]!)!.lessons;
-		await expect.poll(() => choices.count()).toBe(4);
-		for (const i of [0, 1, 2, 3]) {
-			await choices.nth(i).click();
-			const lessons = await linkedLessons('.ready-plan');
-			expect(lessons.slice(0, 2)).toEqual(['first-swarm', i === 0 ? 'swarm-replicas' : 'ship-stack']);
-			// Use A4's width and Letter's height, so that a plan that fits on this page fits on both.
-			const pdf = await page.pdf({ width: '210mm', height: '11in', path: join(OUTPUT, `plan-${i}-${locale}.pdf`) });
-			expect(pdf.toString('latin1').match(/\/Type \/Page\b/g), `plan ${i}`).toHaveLength(1);
-			if (i === 0) expect(await axe(page)).toEqual([]);
-			await page.getByRole('button', { name: t.ready.adopt }).click();
-			// Every plan after the first replaces the class's lessons, which needs a confirmation.
-			if (i > 0) await page.getByRole('button', { name: t.ready.replace.yes }).click();
-			expect(await linkedLessons('.panel')).toEqual(lessons);
-		}
+])("each ready plan prints on one page, and can become the teacher's class (%s)", async (locale, t) => {
+	const page = await site.open('#/class', { locale });
+	const choices = page.getByRole('navigation', { name: t.ready.title }).getByRole('link');
+	const linkedLessons = async (place: string): Promise<readonly string[]> =>
+		readPlan((await page.locator(`${place} .link input`).inputValue()).split('#/class/')[1]!)!.lessons;
+	await expect.poll(() => choices.count()).toBe(4);
+	for (const i of [0, 1, 2, 3]) {
+		await choices.nth(i).click();
+		const lessons = await linkedLessons('.ready-plan');
+		expect(lessons.slice(0, 2)).toEqual(['first-swarm', i === 0 ? 'swarm-replicas' : 'ship-stack']);
+		// Use A4's width and Letter's height, so that a plan that fits on this page fits on both.
+		const pdf = await page.pdf({ width: '210mm', height: '11in', path: join(OUTPUT, `plan-${i}-${locale}.pdf`) });
+		expect(pdf.toString('latin1').match(/\/Type \/Page\b/g), `plan ${i}`).toHaveLength(1);
+		if (i === 0) expect(await axe(page)).toEqual([]);
+		await page.getByRole('button', { name: t.ready.adopt }).click();
+		// Every plan after the first replaces the class's lessons, which needs a confirmation.
+		if (i > 0) await page.getByRole('button', { name: t.ready.replace.yes }).click();
+		expect(await linkedLessons('.panel')).toEqual(lessons);
 	}
-);
+});
 
 it('a clicker walks through a plan on the projector, which gives nothing away and stores nothing', async () => {
 	const teacher = await site.open('#/class/plan=90-minutes', { viewport: { width: 1280, height: 720 } });
@@ -102,7 +98,7 @@ it('a clicker walks through a plan on the projector, which gives nothing away an
 	expect(await stored()).toEqual(before);
 });
 
-it("a case that never comes doesn't trap the teacher", { tags: 'full' }, async () => {
+it("a case that never comes doesn't trap the teacher", async () => {
 	const page = await site.open('#/class/projector/plan=how-it-works');
 	await page.context().route('**/shoot-lesson-*.js', () => {});
 	await page.clock.install();
@@ -115,16 +111,12 @@ it("a case that never comes doesn't trap the teacher", { tags: 'full' }, async (
 	await clickUntil(page, 'li.right');
 });
 
-it(
-	"in large type, the terminal has 20 px, and a clicker turns the lesson's steps from there",
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open('?deck#/lesson/first-swarm', { viewport: { width: 1280, height: 900 } });
-		await page.locator('#terminal .xterm-screen').click();
-		expect(await page.locator('.xterm-rows').evaluate((rows) => getComputedStyle(rows).fontSize)).toBe('20px');
-		await page.keyboard.press('PageDown');
-		await page.waitForSelector('#lesson h1:focus:text("Add two machines")');
-		await page.keyboard.press('PageUp');
-		await page.waitForSelector('#lesson h1:text("Create a swarm")');
-	}
-);
+it("in large type, the terminal has 20 px, and a clicker turns the lesson's steps from there", async () => {
+	const page = await site.open('?deck#/lesson/first-swarm', { viewport: { width: 1280, height: 900 } });
+	await page.locator('#terminal .xterm-screen').click();
+	expect(await page.locator('.xterm-rows').evaluate((rows) => getComputedStyle(rows).fontSize)).toBe('20px');
+	await page.keyboard.press('PageDown');
+	await page.waitForSelector('#lesson h1:focus:text("Add two machines")');
+	await page.keyboard.press('PageUp');
+	await page.waitForSelector('#lesson h1:text("Create a swarm")');
+});

@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright';
 import { expect, onTestFinished } from 'vitest';
+import { classTexts } from '../../../src/languages/en/class.ts';
 import { startClass, type RunningClass } from '../../cli/class/running.ts';
 import { launchBrowser } from '../../support/install/browser.ts';
 import { TEST_FLAGS } from '../support/chromium.ts';
-import type { Site } from '../support/site.ts';
-import { throttled, WAIT_TIMEOUT_MS } from '../support/waits.ts';
+import { prompted, textOf, type Site } from '../support/site.ts';
+import { throttled, WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 
 /** A host name that looks like a published site's. The room's browser finds it on loopback. */
 export const PUBLISHED_HOST = 'school.example.org';
@@ -17,6 +18,51 @@ export const press = (page: Page, name: string | RegExp): Promise<void> =>
 
 export const says = (page: Page, selector: string, text: string): Promise<void> =>
 	expect.poll(async () => (await page.locator(selector).allTextContents()).join().replace(/\s+/g, ' ')).toContain(text);
+
+export const goTo = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
+
+/** Presses a button, and returns the text of the file that it saves. */
+export async function download(page: Page, button: string): Promise<string> {
+	const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+	return textOf(file);
+}
+
+export async function visit(computer: BrowserContext, address: string): Promise<Page> {
+	const page = await computer.newPage();
+	await page.goto(address);
+	return page;
+}
+
+/** Fills in the form behind a class's link. */
+export async function signIn(page: Page, name: string, number = ''): Promise<Page> {
+	await page.getByLabel(classTexts.join.name).fill(name);
+	if (number) await page.getByLabel(classTexts.join.number).fill(number);
+	await press(page, classTexts.join.start);
+	await page.locator('#learner', { hasText: name }).waitFor();
+	return page;
+}
+
+/** Opens a lesson from a page that shows none. */
+export async function openLesson(page: Page, path: string): Promise<void> {
+	await goTo(page, `#/lesson/${path}`);
+	await page.locator('#lesson h1').waitFor();
+	await waitForPage(page);
+}
+
+/** Types a line into mgr1's terminal without the keyboard, and waits until its command has ended. */
+export async function runLine(page: Page, line: string): Promise<void> {
+	await prompted(page, 'mgr1');
+	await page.evaluate(async (text) => {
+		window.swarmlab.speed(25);
+		await window.swarmlab.type(`${text}\r`, { node: 'mgr1' });
+	}, line);
+	await page.waitForFunction(
+		(text) => window.swarmlab.screen('mgr1').replace(/\s/g, '').includes(text),
+		line.replace(/\s/g, '')
+	);
+	await prompted(page, 'mgr1');
+	await page.evaluate(() => window.swarmlab.speed(1));
+}
 
 /** Presses the clicker as fast as it can, until the projector shows something. */
 export async function clickUntil(wall: Page, shown: string): Promise<void> {
@@ -32,32 +78,42 @@ interface Room {
 	server: RunningClass;
 	/** The path of the class file. */
 	file: string;
-	/** Returns a new browser profile. */
-	computer(): Promise<BrowserContext>;
+	/**
+	 * Returns a new browser profile. Over plain http, a page downloads the site's 1,000 files in case the connection drops. That's
+	 * slow, so only a profile with `preloads` does it.
+	 */
+	computer(options?: { preloads: boolean }): Promise<BrowserContext>;
 	/** Starts the stopped server again, at the same address. */
 	restart(...options: string[]): Promise<void>;
 }
 
-/** Starts a live class called Networks over plain http, and stops it after the test. */
-export async function openRoom(site: Site, ...lessons: string[]): Promise<Room> {
+function emptyFileList(): void {
+	const { fetch } = window;
+	window.fetch = (address, options) =>
+		address === 'files.json' ? Promise.resolve(Response.json({})) : fetch(address, options);
+}
+
+/** Starts a live class called Networks over plain http, and stops it after the test. `options` go to `swarmlab class`. */
+export async function openRoom(site: Site, ...options: string[]): Promise<Room> {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-live-'));
 	const file = join(folder, 'class.jsonl');
-	const argv = [...lessons, '--file', file, '--address', 'room.test'];
+	const argv = ['--file', file, '--address', 'room.test', ...options];
 	// With a host name, the browser treats loopback as an insecure origin, like a teacher's laptop on the LAN.
 	const hosts = `--host-resolver-rules=MAP room.test 127.0.0.1, MAP ${PUBLISHED_HOST} 127.0.0.1`;
 	const browser = throttled(await launchBrowser('any', { args: [...TEST_FLAGS, '--no-proxy-server', hosts] }));
 	const room: Room = {
 		server: await startClass(...argv, '--name', 'Networks'),
 		file,
-		async computer() {
+		async computer({ preloads } = { preloads: false }) {
 			const viewport = { width: 1366, height: 768 };
 			const context = await browser.newContext({ reducedMotion: site.reducedMotion, viewport, locale: 'en-US' });
 			context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 			context.on('weberror', (error) => site.complaints.push(String(error.error().stack)));
+			if (!preloads) await context.addInitScript(emptyFileList);
 			return context;
 		},
-		async restart(...options) {
-			room.server = await startClass(...argv, '--port', room.server.port, ...options);
+		async restart(...more) {
+			room.server = await startClass(...argv, '--port', room.server.port, ...more);
 		}
 	};
 	onTestFinished(async () => {

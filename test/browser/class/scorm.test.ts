@@ -1,22 +1,11 @@
 // Tests a SCORM package in a mock learning platform, which is built on scorm-again and stores each learner's data.
-import { spawnSync } from 'node:child_process';
-import {
-	copyFileSync,
-	mkdirSync,
-	mkdtempSync,
-	readdirSync,
-	readFileSync,
-	rmSync,
-	statSync,
-	writeFileSync
-} from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import type { Page } from 'playwright';
 import { afterAll, expect, it } from 'vitest';
 import { embed } from '../../../src/languages/en/embed.ts';
-import { filesIn } from '../../../src/site/file-list.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
@@ -59,18 +48,6 @@ const site = useSite(async () => {
 	);
 	return out;
 }).withoutMotion();
-
-it('a package lists all of its files', () => {
-	const python =
-		'import sys,json,xml.etree.ElementTree as x; print(json.dumps([e.get("href") for e in x.parse(sys.argv[1]).iter() if e.tag.endswith("}file")]))';
-	const { stdout } = spawnSync('python3', ['-c', python, join(out, 'package/imsmanifest.xml')], { encoding: 'utf8' });
-	const listed = (JSON.parse(stdout) as string[]).map(decodeURI);
-	const files = readdirSync(join(out, 'package'), { recursive: true, encoding: 'utf8' }).filter((name) =>
-		statSync(join(out, 'package', name)).isFile()
-	);
-	expect([...listed, 'imsmanifest.xml'].sort()).toEqual(files.sort());
-	expect(listed).toContain('index.html');
-});
 
 interface Cmi {
 	suspend_data: string;
@@ -138,7 +115,7 @@ it('a lesson reports completion, score and position to the platform, and resumes
 	await page.close();
 });
 
-it('a new attempt starts at 0, and a review changes nothing', { tags: 'full' }, async () => {
+it('a new attempt starts at 0, and a review changes nothing', async () => {
 	const page = await site.browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	const lesson = () => page.frames()[1]! as unknown as Page;
 	const kept = async (): Promise<Cmi> =>
@@ -182,23 +159,19 @@ it('a new attempt starts at 0, and a review changes nothing', { tags: 'full' }, 
 	await page.close();
 });
 
-it('each lesson of a chapter is an item with its own page and result', { tags: 'full' }, async () => {
+it('each lesson of a chapter is an item with its own page and result', async () => {
 	await unpack('chapter', '--scorm', 'accessing-services', '--scorm', 'first-swarm');
 	const page = await site.browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
-	const { launches, files } = await page.evaluate(
+	const launches = await page.evaluate(
 		(text) => {
 			const xml = new DOMParser().parseFromString(text, 'text/xml');
 			const target = (item: Element) =>
 				xml.querySelector(`resource[identifier="${item.getAttribute('identifierref')}"]`)!;
-			return {
-				launches: [...xml.querySelectorAll('item')].map((item) => target(item).getAttribute('href')!),
-				files: [...xml.querySelectorAll('file')].map((file) => file.getAttribute('href')!)
-			};
+			return [...xml.querySelectorAll('item')].map((item) => target(item).getAttribute('href')!);
 		},
 		readFileSync(join(out, 'chapter/imsmanifest.xml'), 'utf8')
 	);
 	expect(launches).toHaveLength(4);
-	expect([...files, 'imsmanifest.xml'].sort()).toEqual(filesIn(join(out, 'chapter')));
 	const lesson = () => page.frames()[1]! as unknown as Page;
 	const open = async (launch: string): Promise<void> => {
 		await page.goto(`${site.origin}/?student=Okafor&launch=chapter/${launch}`);

@@ -1,4 +1,4 @@
-// Runs the first plan with five learners and a clicker.
+// Runs the first plan with several learners and a clicker.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { classTexts as t } from '../../../src/languages/en/class.ts';

@@ -1,11 +1,12 @@
 import type { Page } from 'playwright';
 import { expect } from 'vitest';
+import type { Probe } from '../../stored/summary.ts';
 
 type Runner = Pick<Window['swarmlab'], 'run'>;
 
-/** Retries each [machine, command, expected output] probe until it matches, because services take a while to start. */
-export async function expectWorld(page: Page, probes: readonly string[][]): Promise<void> {
-	for (const [node = '', line = '', expected] of probes) {
+/** Runs probes in a page or in a post's lab. Each is repeated until it matches, because services take a while to start. */
+export async function expectWorld(page: Page, probes: readonly Probe[] = []): Promise<void> {
+	for (const [node, line, expected] of probes) {
 		const output = (): Promise<string> =>
 			page.evaluate(
 				async (probe) => {

@@ -28,42 +28,40 @@ async function run(page: Page, line: string, printed: string | RegExp): Promise<
 	await shows(page, 'mgr1', printed);
 }
 
-/** Downloads the work with a button in the storage warning, and opens the file in a fresh browser profile. */
-async function openedElsewhere(page: Page, button: string): Promise<Page> {
+/** Downloads the work with a button in the storage warning, and opens the file in the page of another browser profile. */
+async function openElsewhere(page: Page, button: string, other: Page): Promise<void> {
 	const [download] = await Promise.all([
 		page.waitForEvent('download'),
 		page.locator('.storage').getByRole('button', { name: button }).click()
 	]);
 	const buffer = Buffer.from(await textOf(download));
-	const other = await site.open('#/contents');
 	await other.setInputFiles('input[type=file]', { name: 'saved.json', mimeType: 'application/json', buffer });
-	return other;
 }
 
-it(
-	"a project's failed autosave is reported, its files open again, and the warning ends when there's room",
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open(PROJECT);
-		await fillStorage(page);
-		await run(page, 'touch after.txt; echo *.txt', /^after.txt$/m);
-		await expect.poll(() => page.locator('.storage [role=alert]').textContent()).toContain(en.storage.full);
-		expect(await axe(page)).toEqual([]);
-		await skipStep(page);
-		const other = await openedElsewhere(page, en.top.save);
-		await other.waitForURL(/ship-project\/password$/);
-		await run(other, 'echo back: *.txt', 'back: after.txt');
-		const third = await openedElsewhere(page, en.contents.saveProgress);
-		await third.getByText(en.contents.progressRead(1)).waitFor();
+it("a project's failed autosave is reported, its files open again, and the warning ends when there's room", async () => {
+	const page = await site.open(PROJECT);
+	await fillStorage(page);
+	await run(page, 'touch after.txt; echo *.txt', /^after.txt$/m);
+	await expect.poll(() => page.locator('.storage [role=alert]').textContent()).toContain(en.storage.full);
+	expect(await axe(page)).toEqual([]);
+	await page.evaluate(() => window.swarmlab.speed(100));
+	await skipStep(page);
+	await page.evaluate(() => window.swarmlab.speed(1));
+	const other = await site.open('#/contents');
+	await openElsewhere(page, en.contents.saveProgress, other);
+	await other.getByText(en.contents.progressRead(1)).waitFor();
+	await openElsewhere(page, en.top.save, other);
+	await other.waitForURL(/ship-project\/password$/);
+	await run(other, 'echo back: *.txt', 'back: after.txt');
+	await other.context().close();
 
-		await page.evaluate(() => localStorage.removeItem('filler'));
-		await page.locator('.storage').waitFor({ state: 'detached' });
-		await page.reload();
-		await run(page, 'echo kept: *.txt', 'kept: after.txt');
-	}
-);
+	await page.evaluate(() => localStorage.removeItem('filler'));
+	await page.locator('.storage').waitFor({ state: 'detached' });
+	await page.reload();
+	await run(page, 'echo kept: *.txt', 'kept: after.txt');
+});
 
-it('a sandbox that has outgrown storage opens again, also after it was closed', { tags: 'full' }, async () => {
+it('a sandbox that has outgrown storage opens again, also after it was closed', async () => {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 1, 0);
 	for (const name of ['a', 'b']) {
@@ -81,11 +79,13 @@ it('a sandbox that has outgrown storage opens again, also after it was closed', 
 	await page.locator('.storage').waitFor();
 	await fromMenu(page, en.sandbox.anew);
 	await fillStorage(page);
-	await startSandbox(page, 3, 0);
+	await startSandbox(page, 1, 1);
 	await expect.poll(() => page.locator('.storage button').count()).toBe(3);
 	await page.evaluate(() => localStorage.removeItem('filler'));
 	await expect.poll(() => page.locator('.storage button').count()).toBe(2);
-	await run(await openedElsewhere(page, en.top.save), 'cat a b | wc -l', /^60000$/m);
+	const other = await site.open('#/contents');
+	await openElsewhere(page, en.top.save, other);
+	await run(other, 'cat a b | wc -l', /^60000$/m);
 });
 
 it("the fire drill's stack file can be saved when storage is full", async () => {
@@ -99,20 +99,16 @@ it("the fire drill's stack file can be saved when storage is full", async () => 
 	expect([download.suggestedFilename(), await textOf(download)]).toEqual(['compose.yaml', 'services: {}']);
 });
 
-it(
-	"starting a project requests persistent storage, and warns once about Safari's seven-day limit",
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open('#/contents', { userAgent: 'AppleWebKit/605.1.15 Version/18.5 Safari/605.1.15' });
-		await page.evaluate((hash) => {
-			navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));
-			location.hash = hash;
-		}, PROJECT);
-		await page.locator('body[data-persists]').waitFor();
-		await expect.poll(() => page.locator('.storage').textContent()).toContain(en.storage.sevenDays);
-		await page.locator('.storage').getByRole('button', { name: en.recording.dismiss }).click();
-		await page.reload();
-		await shows(page, 'mgr1', 'root@mgr1');
-		expect(await page.locator('.storage').count()).toBe(0);
-	}
-);
+it("starting a project requests persistent storage, and warns once about Safari's seven-day limit", async () => {
+	const page = await site.open('#/contents', { userAgent: 'AppleWebKit/605.1.15 Version/18.5 Safari/605.1.15' });
+	await page.evaluate((hash) => {
+		navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));
+		location.hash = hash;
+	}, PROJECT);
+	await page.locator('body[data-persists]').waitFor();
+	await expect.poll(() => page.locator('.storage').textContent()).toContain(en.storage.sevenDays);
+	await page.locator('.storage').getByRole('button', { name: en.recording.dismiss }).click();
+	await page.reload();
+	await shows(page, 'mgr1', 'root@mgr1');
+	expect(await page.locator('.storage').count()).toBe(0);
+});

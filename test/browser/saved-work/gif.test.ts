@@ -6,6 +6,7 @@ import { moments } from '../../../src/languages/en/cluster/moments.ts';
 import { picture } from '../../../src/languages/en/picture.ts';
 import { downloadPicture } from '../support/picture-dialog.ts';
 import { axe, isFocused, prompted, startSandbox, textOf, typeLine, useSite, enterTerminal } from '../support/site.ts';
+import { pauseClock } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 const PUBLISHED = 'https://swarmlab.example';
@@ -39,6 +40,7 @@ it("saves a request's story as a GIF without its password, and links it to the s
 	await enterTerminal(page, 'mgr1');
 	await typeLine(page, 'curl -sI http://ann:hunter2@wrk1');
 	await prompted(page, 'mgr1');
+	await pauseClock(page);
 	await page.getByRole('button', { name: moments.openLong }).click();
 	const button = page.getByRole('button', { name: moments.save });
 	const dialog = page.getByRole('dialog', { name: picture.title });
@@ -92,7 +94,7 @@ it("saves a request's story as a GIF without its password, and links it to the s
 it.each([
 	{ story: 'a lost node', machine: 'wrk1' },
 	{ story: 'an election', machine: 'mgr1' }
-])('moves in at least four scenes of $story', { tags: 'full' }, async ({ machine }) => {
+])('moves in at least four scenes of $story', async ({ machine }) => {
 	const page = await site.open('#/sandbox', { reducedMotion: 'reduce' });
 	await startSandbox(page, 3, 2);
 	const start = await page.evaluate(async (machine) => {
@@ -102,7 +104,7 @@ it.each([
 		return window.swarmlab.now;
 	}, machine);
 	await page.waitForFunction((end) => window.swarmlab.now > end, start + 40_000);
-	await page.evaluate(() => window.swarmlab.speed(1));
+	await pauseClock(page);
 	await page.getByRole('button', { name: moments.openLong }).click();
 	await page.getByRole('button', { name: moments.save }).click();
 	const gif = await buffer(await (await downloadPicture(page, 'gif')).createReadStream());

@@ -2,27 +2,17 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { EXPECTED, readFixture } from '../../stored/fixtures.ts';
+import { Release } from '../../stored/releases.ts';
 import { textOf, useSite } from '../support/site.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { waitForPage } from '../support/waits.ts';
+import { withStorage } from './stored-storage.ts';
 
 const site = useSite().withoutMotion();
 
 const engineOf = (page: Page): Promise<string> =>
 	page.evaluate(async () => (await window.swarmlab.run('docker info -f {{.ServerVersion}}')).stdout.trim());
 const noteOf = (page: Page) => page.getByText(en.step.otherEra('19.03', '29'));
-
-async function continued(): Promise<Page> {
-	const stored = JSON.parse(readFixture('storage/two-learners.json')) as { localStorage: Record<string, string> };
-	const localStorage = Object.entries(stored.localStorage).map(([name, value]) => ({ name, value }));
-	const storageState = { cookies: [], origins: [{ origin: site.origin, localStorage }] };
-	const page = await site.open('#/contents', { storageState });
-	await confirmLearner(page, EXPECTED.secondLearner.name);
-	await page.evaluate((id) => (location.hash = `#/lesson/${id}`), EXPECTED.secondLearner.lesson);
-	await hasOldMachines(page);
-	return page;
-}
 
 async function hasOldMachines(page: Page): Promise<void> {
 	await noteOf(page).waitFor();
@@ -34,26 +24,22 @@ async function chooseWhenStuck(page: Page, name: string): Promise<void> {
 	await page.getByRole('menuitem', { name }).click();
 }
 
-it(
-	'restarting a step keeps the old Docker version, and saves the earlier work as a branch',
-	{ tags: 'full' },
-	async () => {
-		const page = await continued();
-		await page.evaluate(() => window.swarmlab.run('echo mine > notes'));
-		await chooseWhenStuck(page, en.step.again);
-		const back = page.getByRole('button', { name: en.step.kept.back });
-		await back.waitFor();
-		await hasOldMachines(page);
-		await back.click();
-		await expect.poll(() => page.evaluate(async () => (await window.swarmlab.run('cat notes')).stdout)).toBe('mine\n');
-		await page.reload();
-		await waitForPage(page);
-		await hasOldMachines(page);
-	}
-);
+it("restarting a step keeps the old Docker version, starting over uses today's, and both offer a way back", async () => {
+	const storage = withStorage(site.origin, new Release('0.2.0'), 'storage/two-learners.json');
+	const page = await confirmLearner(await site.open('#/contents', storage), '李雷');
+	await page.evaluate(() => (location.hash = '#/lesson/access-discovery'));
+	await hasOldMachines(page);
+	await page.evaluate(() => window.swarmlab.run('echo mine > notes'));
+	await chooseWhenStuck(page, en.step.again);
+	const undo = page.getByRole('button', { name: en.step.kept.back });
+	await undo.waitFor();
+	await hasOldMachines(page);
+	await undo.click();
+	await expect.poll(() => page.evaluate(async () => (await window.swarmlab.run('cat notes')).stdout)).toBe('mine\n');
+	await page.reload();
+	await waitForPage(page);
+	await hasOldMachines(page);
 
-it("starting over uses the lesson's current Docker version, and offers to return to the old cluster", async () => {
-	const page = await continued();
 	const address = page.url();
 	await chooseWhenStuck(page, en.step.stuck.lesson);
 	const back = page.getByRole('button', { name: en.step.startedOver.back });

@@ -8,7 +8,7 @@ import { classTexts } from '../../../src/languages/en/class.ts';
 import { cleaning } from '../../../src/languages/en/cleaning.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
-import { openRoom, press, says } from '../class/room.ts';
+import { openLesson, openRoom, press, says, signIn, visit } from '../class/room.ts';
 import {
 	axe,
 	enterTerminal,
@@ -20,7 +20,6 @@ import {
 	typeLine,
 	useSite
 } from '../support/site.ts';
-import { waitForPage } from '../support/waits.ts';
 import { fromMenu } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
@@ -118,28 +117,23 @@ it('Share replaces passwords in all that it makes, lets you choose, and asks abo
 });
 
 it("a request for help and a hand-in leave no password on the teacher's disk, unless the learner agrees", async () => {
-	const { homework, join: joining, live, handIn } = classTexts;
+	const { homework, live, handIn } = classTexts;
 	const room = await openRoom(site, 'lessons/first-swarm');
 	const folder = dirname(room.file);
 	const disk = (): string =>
 		readdirSync(folder, { recursive: true, withFileTypes: true })
 			.flatMap((one) => (one.isFile() ? asTyped(readFileSync(join(one.parentPath, one.name), 'utf8')) : []))
 			.join();
-	const teacher = await (await room.computer()).newPage();
-	await teacher.goto(room.server.teacher);
+	const teacher = await visit(await room.computer(), room.server.teacher);
 	await press(teacher, homework.title);
 	await teacher.getByRole('checkbox', { name: 'Your first swarm' }).click();
 	await press(teacher, homework.set);
 	await expect.poll(async () => (await fetch(`${room.server.base}news`)).text()).toContain('due=');
 	await teacher.close();
 
-	const page = await (await room.computer()).newPage();
-	await page.goto(room.server.link);
-	await page.getByLabel(joining.name).fill('Ana Lima');
-	await press(page, joining.start);
+	const page = await signIn(await visit(await room.computer(), room.server.link), 'Ana Lima');
 	await page.locator('#assignment').waitFor();
-	await page.evaluate(() => (location.hash = '#/lesson/first-swarm'));
-	await waitForPage(page);
+	await openLesson(page, 'first-swarm');
 	await typePasswords(page);
 	await press(page, en.step.stuck.title);
 	await page.getByRole('menuitem', { name: live.ask.button }).click();

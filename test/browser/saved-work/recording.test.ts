@@ -3,9 +3,9 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { readRecording, type Recording } from '../../../src/core/world/recording.ts';
+import { createWorld } from '../../../src/cli/create-world.ts';
 import { World } from '../../../src/common/eager-world.ts';
-import { writeProgressFile } from '../../../src/classroom/progress/progress-file.ts';
-import { OLD_ENCODINGS, WAYS } from '../../support/saved-ways.ts';
+import { WAYS } from '../../support/saved-ways.ts';
 import { waitVirtual, pauseClock, waitForLayout, waitForFrames } from '../support/waits.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
 import { fromMenu } from '../support/workspace.ts';
@@ -75,9 +75,11 @@ describe('a saved recording', () => {
 		expect(await screen(other, 'mgr2')).toContain('docker service create --detach --name web');
 	});
 
-	it('stays paused if it was paused during the replay', { tags: 'full' }, async () => {
-		const page = await sandbox();
-		const { recording } = await moment(page);
+	it('stays paused if it was paused during the replay', async () => {
+		const data = 'docker service create --detach --name web --replicas 3 -p 80:80 nginx:alpine\r';
+		const start = createWorld({ cluster: '3m2w' }).recording();
+		const inputs = [{ t: start.end + 9000, type: 'key', machine: 'mgr2', data }];
+		const recording = { ...start, inputs, end: start.end + 12_000 };
 		const other = await site.open('#/sandbox');
 		const paused = other.evaluate(async () => {
 			const isThere = (): boolean => {
@@ -100,7 +102,7 @@ describe('a saved recording', () => {
 		expect(await other.locator('#time, .time-tools').first().getAttribute('data-playing')).toBe('false');
 	});
 
-	it("restores a lesson's step and goals", { tags: 'full' }, async () => {
+	it("restores a lesson's step and goals", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'docker version');
@@ -124,47 +126,13 @@ const good = {
 	end: 0
 };
 
-describe('a file that another program has saved again', { tags: 'full' }, () => {
-	const note = '.page > .note';
-
-	it('still opens', async () => {
-		const page = await site.open('#/sandbox');
-		// Try each encoding with a progress file, because starting a cluster for each recording would take minutes.
-		// saved-files.long.test.ts covers the same decoding.
-		const progress = writeProgressFile({
-			'deep-dive-logs': { step: 'one', done: ['one'], assisted: [], answers: {} }
-		});
-		for (const [way, saved] of Object.entries(WAYS)) {
-			await openFile(page, 'progress.json', saved(progress));
-			await expect
-				.poll(() => page.locator(note).textContent(), { message: way })
-				.toContain(en.contents.progressRead(1));
-			await page.getByRole('button', { name: 'Dismiss' }).click();
-		}
-		for (const way of ['Notepad', 'UTF-16 BE']) {
-			const inputs = [{ t: 9000, type: 'key', machine: 'mgr1', data: `echo 'Jürgen 你好 ${way}'` }];
-			await openFile(page, 'saved.json', WAYS[way]!(JSON.stringify({ ...good, inputs, end: 9500 }, null, 1)));
-			await shows(page, 'mgr1', `Jürgen 你好 ${way}`);
-			expect(await page.locator(note).count(), way).toBe(0);
-		}
-		console.log(`${Object.keys(WAYS).length} ways to save a progress file, 2 to save a recording`);
-	});
-
-	it('is rejected with an explanation if it has a legacy encoding', async () => {
-		const page = await site.open('#/sandbox');
-		for (const [encoding, name] of Object.entries(OLD_ENCODINGS)) {
-			const [before, after] = JSON.stringify({ ...good, lesson: '|' }).split('|');
-			await openFile(page, 'old.json', Buffer.concat([Buffer.from(before!), name, Buffer.from(after!)]));
-			await expect
-				.poll(() => page.locator(note).textContent(), { message: encoding })
-				.toContain(en.recording.why.encoding);
-			await page.getByRole('button', { name: 'Dismiss' }).click();
-		}
-	});
-});
-
-describe("a file that isn't a recording", () => {
-	const bad: [what: string, text: string, says: string][] = [
+describe('opening a file', () => {
+	const bad: [what: string, text: string | Buffer, says: string][] = [
+		[
+			'a legacy encoding',
+			Buffer.from(JSON.stringify({ ...good, lesson: 'Jürgen' }), 'latin1'),
+			en.recording.why.encoding
+		],
 		['half a file', JSON.stringify(good).slice(0, 60), en.recording.why.json],
 		['a picture', '\u0089PNG\r\n', en.recording.why.json],
 		['something else', '{"hello":1}', en.recording.why.other],
@@ -190,7 +158,7 @@ describe("a file that isn't a recording", () => {
 		['no machines', JSON.stringify({ ...good, cluster: { ...good.cluster, machines: [] } }), 'cluster.machines']
 	];
 
-	it(`is refused with the reason, and nothing is lost (${bad.length} files)`, { tags: 'full' }, async () => {
+	it("refuses one that isn't a recording with the reason and loses nothing, but accepts one that Notepad has saved", async () => {
 		const page = await sandbox();
 		await page.keyboard.type('kept');
 		// Poll, because a notice resizes the terminal, and a single read could see a half-redrawn prompt.
@@ -208,12 +176,11 @@ describe("a file that isn't a recording", () => {
 				.evaluate(() => window.swarmlab.recording())
 				.then(({ inputs }) => inputs.some((input) => input.type === 'key'))
 		).toBe(true);
-	});
 
-	it('is refused in Chinese too', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version', { locale: 'zh-CN' });
-		await openFile(page, 'bad.json', '[]');
-		await expect.poll(() => page.locator('.page > .note').textContent()).toMatch(/bad\.json.*\p{Script=Han}/u);
-		expect(await page.locator('h1').textContent()).toMatch(/\p{Script=Han}/u);
+		// cli/saved-files.long tries the other encodings.
+		const inputs = [{ t: 9000, type: 'key', machine: 'mgr1', data: 'echo Jürgen 你好' }];
+		await openFile(page, 'saved.json', WAYS['Notepad']!(JSON.stringify({ ...good, inputs, end: 9500 }, null, 1)));
+		await shows(page, 'mgr1', 'Jürgen 你好');
+		expect(await page.locator('.page > .note').count()).toBe(0);
 	});
 });

@@ -61,31 +61,27 @@ describe('a sandbox', () => {
 		await shows(next, 'mgr2', '--fil');
 	});
 
-	it(
-		"is the same after a reload if a command was typed while the previous one's code was loading",
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/sandbox');
-			const { promise: held, resolve: arrive } = Promise.withResolvers<void>();
-			await page.context().route(/assets\/sim-tree/, (route) => held.then(() => route.continue()));
-			const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/sim-tree'));
-			await startSandbox(page, 1, 1);
-			await page.evaluate(() => window.swarmlab.type('docker service create -d --name web --limit-memory 64M redis\r'));
-			await requested;
-			await page.evaluate(() => window.swarmlab.type('docker service scale -d web=2\r'));
-			// Simulate a download that takes half a second.
-			await advanceWorkerClock(page, 500);
-			arrive();
-			await shows(page, 'mgr1', 'web scaled to 2');
-			await waitVirtual(page, 1500);
-			await pauseClock(page);
-			const before = await screen(page, 'mgr1');
-			await reload(page);
-			await expect.poll(() => screen(page, 'mgr1')).toBe(before);
-		}
-	);
+	it("is the same after a reload if a command was typed while the previous one's code was loading", async () => {
+		const page = await site.open('#/sandbox');
+		const { promise: held, resolve: arrive } = Promise.withResolvers<void>();
+		await page.context().route(/assets\/sim-tree/, (route) => held.then(() => route.continue()));
+		const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/sim-tree'));
+		await startSandbox(page, 1, 1);
+		await page.evaluate(() => window.swarmlab.type('docker service create -d --name web --limit-memory 64M redis\r'));
+		await requested;
+		await page.evaluate(() => window.swarmlab.type('docker service scale -d web=2\r'));
+		// Simulate a download that takes half a second.
+		await advanceWorkerClock(page, 500);
+		arrive();
+		await shows(page, 'mgr1', 'web scaled to 2');
+		await waitVirtual(page, 1500);
+		await pauseClock(page);
+		const before = await screen(page, 'mgr1');
+		await reload(page);
+		await expect.poll(() => screen(page, 'mgr1')).toBe(before);
+	});
 
-	it('has a name, and can be opened, renamed and deleted with the keyboard', { tags: 'full' }, async () => {
+	it('has a name, and can be opened, renamed and deleted with the keyboard', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 1, 0);
 		await fromMenu(page, en.sandbox.anew);
@@ -118,28 +114,24 @@ describe('a sandbox', () => {
 });
 
 describe('a lesson', () => {
-	it(
-		'keeps the shell that its steps rely on, after a link to a later step and after a reload',
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/lesson/classic-swarm/run');
-			// Make the window short enough for the step to scroll.
-			await page.setViewportSize({ width: 1440, height: 560 });
-			await enterTerminal(page, 'laptop');
-			await shows(page, 'laptop', /export DOCKER_HOST[^]*root@laptop \$$/);
-			await typeLine(page, 'docker info | grep Nodes');
-			await shows(page, 'laptop', 'Nodes: 3');
-			await page.locator('#lesson .scroll').evaluate((place) => (place.scrollTop = 30));
-			await waitForFrames(page);
-			expect(await page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(30);
-			await reload(page);
-			await shows(page, 'laptop', 'Nodes: 3');
-			await expect.poll(() => page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(30);
-			await enterTerminal(page, 'laptop');
-			await typeLine(page, 'env | grep DOCKER');
-			await shows(page, 'laptop', /^DOCKER_HOST=tcp/m);
-		}
-	);
+	it('keeps the shell that its steps rely on, after a link to a later step and after a reload', async () => {
+		const page = await site.open('#/lesson/classic-swarm/run');
+		// Make the window short enough for the step to scroll.
+		await page.setViewportSize({ width: 1440, height: 560 });
+		await enterTerminal(page, 'laptop');
+		await shows(page, 'laptop', /export DOCKER_HOST[^]*root@laptop \$$/);
+		await typeLine(page, 'docker info | grep Nodes');
+		await shows(page, 'laptop', 'Nodes: 3');
+		await page.locator('#lesson .scroll').evaluate((place) => (place.scrollTop = 30));
+		await waitForFrames(page);
+		expect(await page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(30);
+		await reload(page);
+		await shows(page, 'laptop', 'Nodes: 3');
+		await expect.poll(() => page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(30);
+		await enterTerminal(page, 'laptop');
+		await typeLine(page, 'env | grep DOCKER');
+		await shows(page, 'laptop', /^DOCKER_HOST=tcp/m);
+	});
 
 	it('counts a skipped step as skipped, and the next one works', async () => {
 		const page = await site.open('#/lesson/quick-start-swarm');
@@ -162,26 +154,22 @@ describe('a lesson', () => {
 		expect((await cells())[1]).toMatch(/, skipped$/);
 	});
 
-	it(
-		"doesn't pull back a learner who leaves while it loads, and opens the closest match for an unknown step",
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/contents');
-			const starts = await trackWorkerCalls(page, 'start');
-			await page.evaluate(() => {
-				location.hash = '#/lesson/deep-dive-managers/flapping';
-			});
-			await page.waitForSelector('#lesson');
-			await page.evaluate(() => {
-				location.hash = '#/sandbox';
-			});
-			await page.waitForSelector('.go .button');
-			await starts.settled();
-			await waitForLayout(page);
-			expect(page.url()).toMatch(/#\/sandbox$/);
-			await page.evaluate(() => (location.hash = '#/lesson/pi-swarm-mode/versoin'));
-			await expect.poll(() => title(page)).toBe('Check the Docker version');
-			expect(await page.locator('.page > .note').first().textContent()).toContain('versoin');
-		}
-	);
+	it("doesn't pull back a learner who leaves while it loads, and opens the closest match for an unknown step", async () => {
+		const page = await site.open('#/contents');
+		const starts = await trackWorkerCalls(page, 'start');
+		await page.evaluate(() => {
+			location.hash = '#/lesson/deep-dive-managers/flapping';
+		});
+		await page.waitForSelector('#lesson');
+		await page.evaluate(() => {
+			location.hash = '#/sandbox';
+		});
+		await page.waitForSelector('.go .button');
+		await starts.settled();
+		await waitForLayout(page);
+		expect(page.url()).toMatch(/#\/sandbox$/);
+		await page.evaluate(() => (location.hash = '#/lesson/pi-swarm-mode/versoin'));
+		await expect.poll(() => title(page)).toBe('Check the Docker version');
+		expect(await page.locator('.page > .note').first().textContent()).toContain('versoin');
+	});
 });

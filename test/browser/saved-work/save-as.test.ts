@@ -1,5 +1,4 @@
-// Tests the Share menu's export formats, other than recordings.
-import { spawnSync } from 'node:child_process';
+// Tests saving diagrams and a project's folder from the Share menu. passwords.test.ts saves scripts, Markdown and casts.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -11,18 +10,11 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { picture } from '../../../src/languages/en/picture.ts';
 import { share } from '../../../src/languages/en/share.ts';
 import { downloadPicture } from '../support/picture-dialog.ts';
-import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
+import { OUTPUT, prompted, startSandbox, textOf, useSite } from '../support/site.ts';
+import { pauseClock } from '../support/waits.ts';
 import { chooseDiagram } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
-
-async function saved(page: Page, name: string): Promise<string> {
-	const [download] = await Promise.all([
-		page.waitForEvent('download'),
-		page.getByRole('button', { name, exact: true }).click()
-	]);
-	return textOf(download);
-}
 
 async function savedPicture(page: Page, format: 'png' | 'svg'): Promise<string> {
 	await page.getByRole('button', { name: share.saveAs.diagram }).click();
@@ -40,10 +32,8 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
 	expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined|foreignObject|color\(/);
 	// Load the SVG in an <img>, which blocks external resources and rejects invalid markup.
-	const other = await page.context().newPage();
-	await other.setContent('<img alt="">');
-	const size = await other.evaluate(async (text) => {
-		const image = document.querySelector('img')!;
+	const size = await page.evaluate(async (text) => {
+		const image = new Image();
 		image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
 		await image.decode();
 		return { width: image.width, height: image.height };
@@ -51,40 +41,25 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	expect(size.width, diagram).toBeGreaterThan(300);
 	// Even the smallest diagram, a row of machines with one task each, is taller than 80 px.
 	expect(size.height, diagram).toBeGreaterThan(80);
-	if (process.env['PICTURES']) await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
-	await other.close();
 	return svg;
 }
 
 describe('"Save as"', () => {
-	it('saves the session as a script, as Markdown and for asciinema, and the diagram as a drawing', async () => {
+	it('saves each diagram as a drawing', async () => {
 		const page = await site.open('#/sandbox', { colorScheme: 'dark' });
 		await startSandbox(page, 3, 1);
-		await page.evaluate(() => window.swarmlab.speed(10));
-		await enterTerminal(page, 'mgr1');
-		await typeLine(page, 'docker service create --name web --replicas 3 -p 80:80 nginx');
-		await prompted(page, 'mgr1');
-		// Return to normal speed, because constant redrawing would slow down the rest of the test.
-		await page.evaluate(() => window.swarmlab.speed(1));
+		await page.evaluate(async () => {
+			window.swarmlab.speed(100);
+			await window.swarmlab.run('docker service create --quiet --name web2 -p 81:80 nginx');
+			await window.swarmlab.run('docker service create --quiet --name web --replicas 3 -p 80:80 nginx');
+		});
+		await pauseClock(page);
 		await page.getByRole('button', { name: en.top.share }).click();
 		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
-
-		const script = await saved(page, share.saveAs.sh);
-		expect(spawnSync('bash', ['-n'], { input: script, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
-		expect(script).toContain("run mgr1 'docker service create --name web --replicas 3 -p 80:80 nginx'");
-		const markdown = await saved(page, share.saveAs.md);
-		expect(markdown).toContain('3/3: running');
-		const cast = await saved(page, share.saveAs.cast);
-		expect(JSON.parse(cast.split('\n')[0]!)).toMatchObject({ version: 2 });
 		expect(await savedPicture(page, 'png')).toMatch(/^.PNG/);
 
 		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
 			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
-		await page.evaluate(async () => {
-			window.swarmlab.speed(10);
-			await window.swarmlab.run('docker service create --quiet --name web2 -p 81:80 nginx');
-			window.swarmlab.speed(1);
-		});
 		for (const diagram of ['app', 'rollout'] as const)
 			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>web/);
 		const networks = await drawing(page, 'networks');
@@ -127,8 +102,9 @@ describe('"Save as"', () => {
 		for (const text of shown) expect(said).toContain(text);
 	});
 
-	it("saves the diagrams of 2014's Swarm", { tags: 'full' }, async () => {
+	it("saves the diagrams of 2014's Swarm", async () => {
 		const page = await site.open('#/lesson/classic-swarm/filters');
+		await pauseClock(page);
 		for (const diagram of ['classic', 'schedule', 'discovery'] as const)
 			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>[^<]*(node-1|192\.168)/);
 	});

@@ -1,8 +1,6 @@
 // Tests that work survives being open in two tabs, and being exported as a link, a file or an embed.
 import type { Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
-import { writePlan } from '../../../src/classroom/class-plan.ts';
-import { classTexts } from '../../../src/languages/en/class.ts';
 import { branches } from '../../../src/languages/en/branches.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share as shareWords } from '../../../src/languages/en/share.ts';
@@ -51,7 +49,7 @@ it('saves both sessions if a lesson is open in two tabs, and offers the other on
 	expect([first, await run(later, 'cat notes')].sort()).toEqual(['both\none\n', 'both\ntwo\n']);
 });
 
-it('puts all branches of a sandbox into its link, its recording and its embed code', { tags: 'full' }, async () => {
+it('puts all branches of a sandbox into its link, its recording and its embed code', async () => {
 	const page = await site.open('#/sandbox', { permissions: ['clipboard-read', 'clipboard-write'] });
 	await startSandbox(page, 1, 0);
 	for (const line of ['echo first > notes', 'undo', 'echo second > notes']) {
@@ -97,14 +95,4 @@ it('puts all branches of a sandbox into its link, its recording and its embed co
 	expect(await run(frame, 'cat notes; rm notes')).toBe('second\n');
 	await post.evaluate(() => (document.querySelector('swarm-lab') as unknown as { reset(): Promise<void> }).reset());
 	expect(await run(frame, 'cat notes')).toBe('second\n');
-});
-
-it('says that a class link is cut short', async () => {
-	const link = writePlan({ name: 'Ops', lessons: ['first-swarm', 'access-mesh'], size: 100 });
-	const page = await site.open(`#/class/${link.replace(/\.access.*/, '')}`);
-	await page.getByText(classTexts.join.broken).waitFor();
-	await page.goto(`${site.origin}/#/class/name=Ops&lessons=first-swarm.access-m`);
-	await page.getByText(classTexts.join.cut).waitFor();
-	await page.goto(`${site.origin}/#/class/name=Ops&lessons=gone.first-swarm`);
-	await page.getByText(classTexts.join.unknown(['gone'])).waitFor();
 });

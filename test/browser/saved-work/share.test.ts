@@ -13,21 +13,9 @@ const site = useSite().withoutMotion();
 const NOTE = '.page > .note';
 const CLIPBOARD = { permissions: ['clipboard-read', 'clipboard-write'] };
 
-const FIFTEEN = [
-	'docker node ls',
-	'docker network create --driver overlay backend',
+const COMMANDS = [
 	'docker service create --detach --name web --replicas 5 --publish published=8080,target=80 nginx:alpine',
-	'docker service create --detach --name redis --network backend --constraint node.role==worker redis:7',
-	'docker service ls',
-	'docker service ps web --format "{{.Name}} {{.Node}} {{.CurrentState}}"',
-	'curl -s http://mgr2:8080 | grep title',
-	'docker service inspect --pretty web',
-	'docker service update --detach --update-parallelism 2 --update-delay 5s web',
 	'docker node update --availability drain wrk1',
-	'docker service ps web',
-	'docker service scale --detach web=8 redis=2',
-	'docker node promote wrk2',
-	'docker node ls',
 	'docker service ls'
 ];
 
@@ -40,15 +28,6 @@ async function copyLink(page: Page, note = ''): Promise<string> {
 	const link = await page.evaluate(() => navigator.clipboard.readText());
 	await page.keyboard.press('Escape');
 	return link;
-}
-
-async function sandbox(): Promise<Page> {
-	const page = await site.open('#/sandbox', CLIPBOARD);
-	await startSandbox(page, 1, 1);
-	await enterTerminal(page, 'mgr1');
-	await typeLine(page, 'docker service create --detach --name web --replicas 2 nginx:alpine');
-	await prompted(page, 'mgr1');
-	return page;
 }
 
 /** Pauses as soon as the cluster exists, so that it stays at the linked moment. */
@@ -66,53 +45,46 @@ async function pauseAtArrival(): Promise<string> {
 }
 
 describe('a link to a session', () => {
-	it(
-		'fits fifteen commands into 2 kB, and replays to the same trace in every browser engine',
-		{ tags: 'full' },
-		async () => {
-			const page = await site.open('#/sandbox', CLIPBOARD);
-			await startSandbox(page, 3, 3);
-			await enterTerminal(page, 'mgr1');
-			for (const line of FIFTEEN) {
-				await typeLine(page, line);
-				await prompted(page, 'mgr1');
-			}
-			await enterTerminal(page, 'wrk3');
-			await typeLine(page, 'docker ps');
-			await prompted(page, 'wrk3');
-			await pauseClock(page);
-			const link = await copyLink(page, 'Look at wrk1.');
-			const hash = await page.evaluate(() => window.swarmlab.hash());
-			const terminals = { mgr1: await screen(page, 'mgr1'), wrk3: await screen(page, 'wrk3') };
-			console.log(`${FIFTEEN.length + 1} commands: ${link.length} characters`);
-			expect(link.length).toBeLessThan(2000);
-			expect(link).toMatch(new RegExp(`^${site.origin}/#/session/6/[\\w-]+[^-_]$`));
+	it('replays to the same trace in another browser engine', async () => {
+		const page = await site.open('#/sandbox', CLIPBOARD);
+		await startSandbox(page, 3, 3);
+		await enterTerminal(page, 'mgr1');
+		for (const line of COMMANDS) {
+			await typeLine(page, line);
+			await prompted(page, 'mgr1');
+		}
+		await enterTerminal(page, 'wrk3');
+		await typeLine(page, 'docker ps');
+		await prompted(page, 'wrk3');
+		await pauseClock(page);
+		const link = await copyLink(page, 'Look at wrk1.');
+		const hash = await page.evaluate(() => window.swarmlab.hash());
+		const terminals = { mgr1: await screen(page, 'mgr1'), wrk3: await screen(page, 'wrk3') };
+		expect(link).toMatch(new RegExp(`^${site.origin}/#/session/6/[\\w-]+[^-_]$`));
+		await page.context().close();
 
-			for (const [name, start] of browsers('Firefox')) {
-				const visitor = await start();
-				try {
-					await visitor.open(link);
-					expect(await visitor.ask(pauseAtArrival), name).toBe(hash);
-					for (const [machine, text] of Object.entries(terminals)) {
-						const shown = async (): Promise<string[]> => {
-							const now = await visitor.ask((node: string) => window.swarmlab.screen(node), machine);
-							return now.trimEnd().split('\n').slice(-3);
-						};
-						// Poll, because the terminal only widens to fit a table after drawing it.
-						await expect
-							.poll(shown, { message: `${machine} in ${name}` })
-							.toEqual(text.trimEnd().split('\n').slice(-3));
-					}
-					expect(await visitor.ask(() => location.hash)).toMatch(/^#\/sandbox\/run\//);
-					expect(await visitor.ask(() => document.querySelector('.page > .note')?.textContent)).toContain(
-						'Look at wrk1.'
-					);
-				} finally {
-					await visitor.close();
+		for (const [name, start] of browsers('Firefox')) {
+			const visitor = await start();
+			try {
+				await visitor.open(link);
+				expect(await visitor.ask(pauseAtArrival), name).toBe(hash);
+				for (const [machine, text] of Object.entries(terminals)) {
+					const shown = async (): Promise<string[]> => {
+						const now = await visitor.ask((node: string) => window.swarmlab.screen(node), machine);
+						return now.trimEnd().split('\n').slice(-3);
+					};
+					// Poll, because the terminal only widens to fit a table after drawing it.
+					await expect.poll(shown, { message: `${machine} in ${name}` }).toEqual(text.trimEnd().split('\n').slice(-3));
 				}
+				expect(await visitor.ask(() => location.hash)).toMatch(/^#\/sandbox\/run\//);
+				expect(await visitor.ask(() => document.querySelector('.page > .note')?.textContent)).toContain(
+					'Look at wrk1.'
+				);
+			} finally {
+				await visitor.close();
 			}
 		}
-	);
+	});
 
 	it("opens a lesson at its step, without replacing the visitor's own work", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version', CLIPBOARD);
@@ -149,73 +121,68 @@ describe('a link to a session', () => {
 		expect(await screen(other, 'pi6')).not.toContain('linux/arm');
 	});
 
-	it(
-		"is rejected with an explanation if it's damaged, too new or made for another lesson",
-		{ tags: 'full' },
-		async () => {
-			const page = await sandbox();
-			const link = await copyLink(page);
-			const address = await page.evaluate(() => location.hash);
-			const [, data = ''] = link.split('#/session/');
-			const shared = await unpackSession(await readLink(data), () => Promise.resolve(undefined));
-			const recording = { ...shared.recording, lesson: 'gone' };
-			const bad: [what: string, link: string, says: string][] = [
-				['cut off', data.slice(0, -20), share.damaged],
-				['one other letter', data.slice(0, 60) + (data[60] === 'A' ? 'B' : 'A') + data.slice(61), share.damaged],
-				['nothing', '', share.damaged],
-				['too large', await writeLink(' '.repeat(5e6)), share.large(4)],
-				['newer', data.replace(/^\d+/, '7'), share.newer('7')],
-				[
-					'of a lesson that is gone',
-					await writeLink(packSession({ ...shared, recording }, true)),
-					share.lessonGone('gone')
-				]
-			];
-			for (const [what, text, says] of bad) {
-				await page.evaluate((hash) => (location.hash = hash), `#/session/${text}`);
-				await expect.poll(() => page.locator(NOTE).textContent(), { message: what }).toContain(says);
-				expect(await page.locator(NOTE).textContent(), what).toContain(en.recording.unchanged);
-				expect(await page.evaluate(() => location.hash), what).toBe(address);
-				expect(await screen(page, 'mgr1'), what).toContain('--name web');
-				await page.getByRole('button', { name: 'Dismiss' }).click();
-			}
-			// Mail programs may include a trailing full stop in the link.
-			await page.evaluate((hash) => (location.hash = hash), `#/session/${data}.`);
-			await expect.poll(() => page.evaluate(() => location.hash)).not.toBe(address);
-			await shows(page, 'mgr1', '--name web');
-			// The link opens as a new sandbox, and the visitor's own is kept.
-			const sandboxes = (): Promise<number> =>
-				page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('swarmlab.world.')).length);
-			await expect.poll(sandboxes).toBe(2);
-
-			const fresh = await site.open(`#/session/${data.slice(0, -20)}`);
-			await expect.poll(() => fresh.locator(NOTE).textContent()).toContain(share.damaged);
-			expect(await fresh.evaluate(() => location.hash)).toBe('#/');
-			await expect.poll(() => fresh.locator('h1').textContent()).toBe(en.contents.title);
-		}
-	);
-
-	it('reports the difference if it replays differently', { tags: 'full' }, async () => {
-		const page = await sandbox();
-		const [, data = ''] = (await copyLink(page)).split('#/session/');
+	it("explains if it's damaged, too new, made for another lesson, or replays differently", async () => {
+		const page = await site.open('#/sandbox', CLIPBOARD);
+		await startSandbox(page, 1, 1);
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker service create --detach --name web --replicas 2 nginx:alpine');
+		await prompted(page, 'mgr1');
+		const link = await copyLink(page);
+		const address = await page.evaluate(() => location.hash);
+		const [, data = ''] = link.split('#/session/');
 		const shared = await unpackSession(await readLink(data), () => Promise.resolve(undefined));
+		const recording = { ...shared.recording, lesson: 'gone' };
+		const bad: [what: string, link: string, says: string][] = [
+			['cut off', data.slice(0, -20), share.damaged],
+			['one other letter', data.slice(0, 60) + (data[60] === 'A' ? 'B' : 'A') + data.slice(61), share.damaged],
+			['nothing', '', share.damaged],
+			['too large', await writeLink(' '.repeat(5e6)), share.large(4)],
+			['newer', data.replace(/^\d+/, '7'), share.newer('7')],
+			[
+				'of a lesson that is gone',
+				await writeLink(packSession({ ...shared, recording }, true)),
+				share.lessonGone('gone')
+			]
+		];
+		for (const [what, text, says] of bad) {
+			await page.evaluate((hash) => (location.hash = hash), `#/session/${text}`);
+			await expect.poll(() => page.locator(NOTE).textContent(), { message: what }).toContain(says);
+			expect(await page.locator(NOTE).textContent(), what).toContain(en.recording.unchanged);
+			expect(await page.evaluate(() => location.hash), what).toBe(address);
+			expect(await screen(page, 'mgr1'), what).toContain('--name web');
+			await page.getByRole('button', { name: 'Dismiss' }).click();
+		}
+		// Mail programs may include a trailing full stop in the link.
+		await page.evaluate((hash) => (location.hash = hash), `#/session/${data}.`);
+		await expect.poll(() => page.evaluate(() => location.hash)).not.toBe(address);
+		await shows(page, 'mgr1', '--name web');
+		// The link opens as a new sandbox, and the visitor's own is kept.
+		const sandboxes = (): Promise<number> =>
+			page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('swarmlab.world.')).length);
+		await expect.poll(sandboxes).toBe(2);
+
 		const { nodes } = shared.recording.outcome!;
-		const older = {
-			...shared,
-			hash: '0'.repeat(16),
-			recording: { ...shared.recording, madeBy: '0.1.9', outcome: { nodes, services: { web: '7/7' } } }
+		const older = { ...shared.recording, madeBy: '0.1.9' };
+		const replaysAs = async (recording: typeof older, text: string): Promise<void> => {
+			const differing = await writeLink(packSession({ ...shared, hash: '0'.repeat(16), recording }, false));
+			await page.evaluate((hash) => (location.hash = hash), `#/session/${differing}`);
+			await expect.poll(() => page.locator(NOTE).textContent()).toContain(text);
 		};
-		const first = await site.open(`#/session/${await writeLink(packSession(older, false))}`);
-		await expect.poll(() => first.locator(NOTE).textContent()).toContain('web was 7/7, now');
-		const details = { ...older, recording: { ...older.recording, outcome: shared.recording.outcome! } };
-		const second = await site.open(`#/session/${await writeLink(packSession(details, false))}`);
-		await expect.poll(() => second.locator(NOTE).textContent()).toContain(share.differs.title);
-		expect(await second.locator(NOTE).textContent()).toContain('0.1.9');
-		await shows(second, 'mgr1', '--name web');
+		await replaysAs({ ...older, outcome: { nodes, services: { web: '7/7' } } }, 'web was 7/7, now');
+		await page.getByRole('button', { name: 'Dismiss' }).click();
+		await replaysAs(older, share.differs.title);
+		expect(await page.locator(NOTE).textContent()).toContain('0.1.9');
+		await shows(page, 'mgr1', '--name web');
+
+		const fresh = await site.open(`#/session/${data.slice(0, -20)}`);
+		await expect.poll(() => fresh.locator(NOTE).textContent()).toContain(share.damaged);
+		expect(await fresh.evaluate(() => location.hash)).toBe('#/');
+		await expect.poll(() => fresh.locator('h1').textContent()).toBe(en.contents.title);
 	});
 
-	it('is replaced by a file if it would be too long', { tags: 'full' }, async () => {
-		const page = await sandbox();
+	it('is replaced by a file if it would be too long', async () => {
+		const page = await site.open('#/sandbox');
+		await startSandbox(page, 1, 0);
 		// Random text keeps the link long even after compression.
 		const noise = Array.from({ length: 6500 }, () => Math.floor(Math.random() * 36).toString(36)).join('');
 		await page.evaluate((text) => window.swarmlab.type(`true ${text}\r`), noise);

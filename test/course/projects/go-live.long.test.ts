@@ -11,9 +11,10 @@ import { commandsOf, solutionOf } from '../../../src/core/lesson/lesson-types.ts
 import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { startMachines } from '../../core/world/started-machines.ts';
-import { LINKS, readFixture } from '../../stored/fixtures-9d972808.ts';
+import { Release } from '../../stored/releases.ts';
 import { COURSE, courseLesson } from '../course.ts';
 
+const EARLIER = new Release('0.3.0-9d972808');
 const FIREWALL = readFileSync('lessons/live-running/files/srv1/firewall.sh', 'utf8');
 
 test('the firewall only leaves the listed ports open, whatever was open before', () => {
@@ -28,7 +29,7 @@ test('the firewall only leaves the listed ports open, whatever was open before',
 	const apply = (script: string): string => run(`echo ${singleQuoted(script)} | sh`);
 	run('docker service create -p 80:80 -p 8081:80 nginx; docker run -d --name box -p 8082:80 nginx:alpine');
 	run('ufw allow in on eth0 to any proto tcp; ufw enable');
-	apply(readFixture('keep-rule.sh'));
+	apply(EARLIER.read('scripts/keep-rule.sh'));
 	expect(open()).toBe('22 80 2377 7946 8081 8082');
 	expect(apply(FIREWALL)).toContain('the swarm on eth1');
 	expect(open()).toBe('22 80');
@@ -48,7 +49,7 @@ test('the firewall only leaves the listed ports open, whatever was open before',
 
 test('a firewall lesson that was begun with the old scripts ends with the script that the lab tests', async () => {
 	const lesson = courseLesson(COURSE.files.find(({ id, language }) => id === 'live-firewall' && language === 'en')!);
-	const link = await readLink(LINKS.sessions.firewall.replace('#/session/', ''));
+	const link = await readLink(EARLIER.link('sessions/firewall').replace('#/session/', ''));
 	const { recording } = await unpackSession(link, () => Promise.resolve(lessonRecording(lesson)));
 	const play = new LessonPlay(lesson, recording);
 	const step = lesson.steps.find(({ id }) => id === 'keep')!;

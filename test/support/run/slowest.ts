@@ -11,22 +11,21 @@ const SLOWEST = [
 	'core/limits/oversized.long',
 	'core/drill/kinds.long',
 	'cli/class/built-course.long',
-	'stored/command-9d972808.long',
+	'stored/drill.long',
 	'course/errors/real-client.long',
 	'real/field/scripts.long',
-	'stored/drill-attempts.long',
+	'stored/hand-ins.long',
 	'core/swarm/update-grid/update-grid.long',
 	'real/replay/timings.long',
-	'browser/saved-work/promises-0.3.0',
-	'browser/saved-work/promises',
-	'browser/saved-work/promises-1.0.0',
-	'browser/saved-work/promises-1.7.0',
-	'browser/saved-work/promises-9d972808',
+	'browser/authoring/new-language',
+	'browser/saved-work/gif',
+	'browser/saved-work/stored-work',
+	'browser/saved-work/stored-posts',
 	'browser/class/day',
 	'browser/class/homework',
 	'browser/engines/engines',
 	'browser/authoring/authoring',
-	'browser/class/help'
+	'browser/class/old-class'
 ];
 
 /** Runs the slowest files first, but keeps each Vitest project together, because workers only reuse modules within a project. */

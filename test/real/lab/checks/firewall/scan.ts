@@ -126,7 +126,7 @@ upload(second.machine, 'attempt.sh', readFileSync(`${FIRST_LESSON}/firewall.sh`,
 upload(
 	second.machine,
 	'keep-rule.sh',
-	readFileSync('test/stored/9d972808/keep-rule.sh', 'utf8').replace('6379', '6001')
+	readFileSync('test/stored/0.3.0-9d972808/scripts/keep-rule.sh', 'utf8').replace('6379', '6001')
 );
 run(second.machine, './attempt.sh; ./keep-rule.sh');
 const bypassing = '2222 80 5001 5003/udp 6001 6003/udp 8081 8083/udp';

@@ -1,0 +1,52 @@
+// Imports progress files and codes into a new browser, as a learner would. hand-ins.long gives them to a teacher.
+import { expect, it } from 'vitest';
+import { PageStorage } from '../../src/app/storage/storage.ts';
+import { WorldStore } from '../../src/app/storage/world-store.ts';
+import { loadProgress, loadProgressFile } from '../../src/app/work/saving/load-progress.ts';
+import { integrityOf } from '../../src/classroom/progress/checksum.ts';
+import { readCode, writeCode } from '../../src/classroom/progress/code.ts';
+import { signatureIn } from '../../src/classroom/progress/progress-file.ts';
+import { TestBox } from '../app/storage/box.ts';
+import { handIn, LESSON_IDS, progressIn } from './browser-data.ts';
+import { likeRows, type Row } from './grading.ts';
+import { casesOf } from './releases.ts';
+import { todaysLesson } from './sessions.ts';
+
+const STEPS = new Map(LESSON_IDS.map((lesson) => [lesson, todaysLesson(lesson).steps.map(({ id }) => id)]));
+
+function importFile(text: string, storage: PageStorage): object {
+	const file = JSON.parse(text) as Record<string, unknown>;
+	const { learner, assignment } = signatureIn(file);
+	const owner = learner && { ...learner, plan: assignment ?? '' };
+	if (owner) storage.write('learner', JSON.stringify(owner));
+	loadProgressFile(text, { allProgress: progressIn(storage), worlds: new WorldStore(storage) }, owner, storage);
+	return { name: learner?.name, integrity: integrityOf(file) };
+}
+
+function importCode(code: string, storage: PageStorage): object {
+	const read = readCode(code, STEPS);
+	expect(read.unknown).toBe(0);
+	expect(readCode(writeCode(read.lessons, read.signature, STEPS), STEPS)).toEqual(read);
+	loadProgress(read.lessons, undefined, progressIn(storage), undefined);
+	return { name: read.signature.learner?.name };
+}
+
+it.each(casesOf<{ handedInAgain?: Row[] }>('progress'))('%s', async (_, { release, name, expected }) => {
+	const { handedInAgain, ...parts } = expected;
+	const box = new TestBox();
+	const storage = new PageStorage(() => box);
+	const owner = name.startsWith('./')
+		? importFile(release.read(name), storage)
+		: importCode(release.link(name), storage);
+	const progress = progressIn(storage).all();
+	const steps = Object.values(progress).flatMap(({ done }) => done).length;
+	expect({ ...owner, progress, steps }).toMatchObject(parts);
+
+	// Today's lessons still have every step and every question that the progress mentions.
+	for (const [id, { step, done, answers }] of Object.entries(progress)) {
+		expect(STEPS.get(id), id).toEqual(expect.arrayContaining([step, ...done]));
+		const asked = todaysLesson(id).steps.flatMap((one) => one.blocks.map(({ type }) => `${one.id}/${type}`));
+		expect(asked, id).toEqual(expect.arrayContaining(Object.keys(answers)));
+	}
+	if (handedInAgain) expect(await handIn(storage)).toMatchObject(likeRows(handedInAgain));
+});
