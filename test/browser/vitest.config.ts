@@ -1,6 +1,5 @@
 import { defineConfig } from 'vitest/config';
 import { nativeModules } from '../support/run/native-modules.ts';
-import { ALL_TAGS } from '../support/run/tags.ts';
 import { LongestFirst } from '../support/run/slowest.ts';
 import { IN_BROWSER, MAIN_PATHS } from './settings.ts';
 import { byTier } from '../support/tiers.ts';
@@ -11,7 +10,6 @@ const ALONE = ['play', 'every-step'].map((name) => `test/browser/lessons/${name}
 export default defineConfig({
 	plugins: [nativeModules()],
 	test: {
-		tags: ALL_TAGS,
 		sequence: { sequencer: LongestFirst },
 		root: '.',
 		...IN_BROWSER,

@@ -12,10 +12,7 @@ export const TAGS = {
 export type Tag = keyof typeof TAGS;
 
 /** The tags as Vitest's configuration defines them. */
-export const ALL_TAGS = [
-	...Object.entries(TAGS).map(([name, description]) => ({ name, description })),
-	{ name: 'full', description: 'has no effect' }
-];
+export const ALL_TAGS = Object.entries(TAGS).map(([name, description]) => ({ name, description }));
 
 /** Returns the Vitest options that skip all tests with any of these tags. */
 export const withoutTags = (tags: readonly Tag[]): string[] => tags.map((tag) => `--tags-filter=!${tag}`);
