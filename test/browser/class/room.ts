@@ -52,14 +52,16 @@ export async function openLesson(page: Page, path: string): Promise<void> {
 /** Types a line into mgr1's terminal without the keyboard, and waits until its command has ended. */
 export async function runLine(page: Page, line: string): Promise<void> {
 	await prompted(page, 'mgr1');
-	await page.evaluate(async (text) => {
-		window.swarmlab.speed(25);
-		await window.swarmlab.type(`${text}\r`, { node: 'mgr1' });
-	}, line);
+	await page.evaluate((text) => window.swarmlab.type(text, { node: 'mgr1' }), line);
+	// Wait for the line before pressing Enter, so that the current prompt can't be mistaken for the one after the command.
 	await page.waitForFunction(
-		(text) => window.swarmlab.screen('mgr1').replace(/\s/g, '').includes(text),
+		(typed) => window.swarmlab.screen('mgr1').replace(/\s/g, '').endsWith(typed),
 		line.replace(/\s/g, '')
 	);
+	await page.evaluate(async () => {
+		window.swarmlab.speed(25);
+		await window.swarmlab.type('\r', { node: 'mgr1' });
+	});
 	await prompted(page, 'mgr1');
 	await page.evaluate(() => window.swarmlab.speed(1));
 }
