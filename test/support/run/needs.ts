@@ -33,7 +33,10 @@ export const NEEDS = {
 	site: {
 		what: 'a build of the site',
 		remedy: "Fix the build's error above.",
-		provide: () => spawnSync(process.execPath, ['src/clone/update-site.mjs'], { stdio: 'inherit' }).status === 0
+		// SWARMLAB_DIST names a site that's already built.
+		provide: () =>
+			!!process.env['SWARMLAB_DIST'] ||
+			spawnSync(process.execPath, ['src/clone/update-site.mjs'], { stdio: 'inherit' }).status === 0
 	},
 	browser: {
 		what: 'Chrome, Edge or Chromium',

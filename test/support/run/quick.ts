@@ -7,8 +7,7 @@ import { describeGaps, isAcceptable } from './not-run.ts';
 import { reportOptions } from './results.ts';
 import { needsOf, VITEST, vitestOptions } from './suites.ts';
 
-// SWARMLAB_DIST names a site that's already built.
-if (!process.env['SWARMLAB_DIST'] && !NEEDS.site.provide()) process.exit(1);
+if (!NEEDS.site.provide()) process.exit(1);
 const needs = needsOf('quick').filter(({ need }) => need !== 'site');
 const missing = await provideAll(needs.map(({ need }) => need));
 const gaps = needs.filter(({ need }) => missing.has(need));

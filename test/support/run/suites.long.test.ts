@@ -64,7 +64,7 @@ test.each([
 ])("without any programs, %s doesn't pass", (name, code, message) => {
 	const { status, stdout, stderr } = spawnSync(process.execPath, ['--import=tsx', 'test/support/run/main.ts', name], {
 		encoding: 'utf8',
-		env: { ...process.env, PATH: '/nonexistent' }
+		env: { ...process.env, PATH: '/nonexistent', SWARMLAB_DIST: 'dist' }
 	});
 	expect(stdout + stderr).toMatch(message);
 	expect(status).toBe(code);
