@@ -239,7 +239,8 @@ describe('after one visit', () => {
 		await page.getByRole('button', { name: zhCN.search.title }).click();
 		await page.keyboard.type('token');
 		await expect.poll(() => page.locator('dialog[open] li').count()).toBeGreaterThan(0);
-		await page.goto(`${address}some/path/errors.html`);
+		// Links often have a query, which isn't part of the file's name.
+		await page.goto(`${address}some/path/errors.html?from=chat`);
 		await page.locator('textarea').fill('update out of sequence');
 		expect(await page.locator('#matches a').getAttribute('href')).toBe('#out-of-sequence');
 		await page.close();

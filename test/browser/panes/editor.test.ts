@@ -93,6 +93,15 @@ describe('the editor', () => {
 			page.getByLabel(en.download('compose.yaml')).click()
 		]);
 		expect([await textOf(download), await printed(page, 'cat compose.yaml')]).toEqual(['# past!', '# past!']);
+
+		// Text that's pasted from Windows gets Unix line endings.
+		await page.locator('#editor .cm-content').press('ControlOrMeta+a');
+		await page.locator('#editor .cm-content').evaluate((content) => {
+			const clipboardData = new DataTransfer();
+			clipboardData.setData('text/plain', '# a\r\n# b\r\n# c');
+			content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+		});
+		expect(await printed(page, 'cat compose.yaml')).toBe('# a\n# b\n# c');
 	});
 
 	it('can be closed while a file is being checked', async () => {

@@ -6,7 +6,7 @@ import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from '../support/site.ts';
 import { stepLabels } from '../support/steps.ts';
 import { pauseClock, waitForPage, waitVirtual, waitForFrames, waitForLayout } from '../support/waits.ts';
-import { fromMenu } from '../support/workspace.ts';
+import { fromMenu, openExtra } from '../support/workspace.ts';
 import { advanceWorkerClock, trackWorkerCalls } from '../support/worker.ts';
 
 const site = useSite().withoutMotion();
@@ -18,7 +18,7 @@ async function reload(page: Page): Promise<void> {
 }
 
 describe('a sandbox', () => {
-	it('is restored after a reload, with its machines, terminal text, half-typed command and browser pane', async () => {
+	it('is restored after a reload, with its machines, terminal text, half-typed command, browser pane and speed', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 3, 1);
 		await enterTerminal(page, 'mgr2');
@@ -59,6 +59,8 @@ describe('a sandbox', () => {
 		await next.goto(`${site.origin}/#/sandbox/run`);
 		await waitForPage(next);
 		await shows(next, 'mgr2', '--fil');
+		await openExtra(next, 'timeline');
+		await expect.poll(() => next.locator('.controls .speed').textContent()).toContain('20×');
 	});
 
 	it("is the same after a reload if a command was typed while the previous one's code was loading", async () => {

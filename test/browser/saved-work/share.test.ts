@@ -93,6 +93,12 @@ describe('a link to a session', () => {
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
 		const note = '<img src=x onerror=alert(1)> & "quotes"';
 		const link = await copyLink(page, note);
+		// The same menu has the code that embeds this step.
+		await page.getByRole('button', { name: en.top.share }).click();
+		await page.getByRole('button', { name: share.copyEmbed.step }).click();
+		await expect
+			.poll(() => page.evaluate(() => navigator.clipboard.readText()))
+			.toContain('<swarm-lab lesson="pi-swarm-mode" step="version"');
 
 		const other = await site.open('#/lesson/pi-swarm-mode/version');
 		await enterTerminal(other, 'pi6');

@@ -154,7 +154,7 @@ describe('changing the past', () => {
 		expect(await replicas(page)).not.toContain('api.1');
 	});
 
-	it('undoes and redoes a command from a terminal, and then everything else with the button', async () => {
+	it('undoes a command from a terminal, redoes it by button and by key, and undoes everything with the button', async () => {
 		const page = await busySandbox();
 		await typeLine(page, 'docker service rm web');
 		await prompted(page, 'mgr1');
@@ -169,6 +169,13 @@ describe('changing the past', () => {
 
 		const undo = page.getByRole('button', { name: timeMachine.undo });
 		const mark = (name: string) => page.locator(`#diagram [data-machine="${name}"]`).first();
+		await undo.click();
+		await expect.poll(() => replicas(page)).toContain('web.1');
+		await page.getByRole('button', { name: timeMachine.redo }).waitFor();
+		await page.locator('#diagram').focus();
+		// With Shift, browsers report the key as a capital letter.
+		await page.keyboard.press('Control+Shift+Z');
+		await expect.poll(() => replicas(page)).not.toContain('web.1');
 		await undo.click();
 		await expect.poll(() => replicas(page)).toContain('web.1');
 		await undo.click();
