@@ -97,7 +97,8 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await ana.evaluate(() => window.swarmlab.speed(10));
 	await ana.context().route('**/hand-in', (route) => route.abort());
 	await typeLine(ana, 'fault power on wrk2; sleep 30; docker service scale web=9');
-	for (const text of ['Week 3', '2099', t.handIn.total(3.33, 10), t.handIn.unsent(2)]) await says(ana, CARD, text);
+	for (const text of ['Week 3', t.handIn.due('').slice(0, -1), '2099', t.handIn.total(3.33, 10), t.handIn.unsent(2)])
+		await says(ana, CARD, text);
 	await ana.evaluate(() => window.swarmlab.pause());
 
 	await press(ana, t.handIn.save);
