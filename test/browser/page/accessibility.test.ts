@@ -2,17 +2,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import {
-	axe,
-	enterTerminal,
-	inTerminal,
-	prompted,
-	screen,
-	shows,
-	startSandbox,
-	typeLine,
-	useSite
-} from '../support/site.ts';
+import { axe, enterTerminal, inTerminal, prompted, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 import { PHONE, showPane } from '../support/touch.ts';
 import { listenTo, waitForLayout } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
