@@ -49,7 +49,7 @@ export function playLessons(ids: readonly string[]): LessonReport[] {
 		causeChecks().checker,
 		diagramChecks().checker,
 		accountChecks(),
-		momentChecks(),
+		momentChecks(GUIDED_IDS.every((id) => id === FIRST_LESSON || ids.includes(id))),
 		replicasLayoutChecks(),
 		fitsStrip,
 		errorOffers,

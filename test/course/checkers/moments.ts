@@ -6,7 +6,6 @@ import { MAX_MOMENTS, MIN_MOMENTS, type Story } from '../../../src/core/view/mom
 import { watchNews, type NewsReader } from '../../app/cluster/explanation/news.ts';
 import type { World } from '../../../src/core/world/world.ts';
 import { watchFrames } from '../../app/cluster/explanation/frames.ts';
-import { named } from '../chosen.ts';
 import { checkReplicasStills } from './replicas-layout.ts';
 import { checkStills } from './stills.ts';
 import type { Checker } from './checked-play.ts';
@@ -32,7 +31,7 @@ function problemsOf(story: Story, news: NewsReader, world: World): string[] {
 }
 
 /** Returns the checker for one test file, which prints its counts at the end. */
-export function momentChecks(): Checker {
+export function momentChecks(isWholeCourse: boolean): Checker {
 	const kinds = new Map<string, number>();
 	const pictures = { stories: 0, replicas: 0, raft: 0, ingress: 0 };
 	/** The stories that have been laid out, by their sentences. */
@@ -43,7 +42,7 @@ export function momentChecks(): Checker {
 			`${pictures.stories} stories laid out: ${pictures.replicas} Replicas moments, ${pictures.raft} Raft and ${pictures.ingress} Ingress stills.`
 		);
 		// A single lesson may have no such story.
-		if (!named) expect(Math.min(pictures.replicas, pictures.raft, pictures.ingress)).toBeGreaterThan(0);
+		if (isWholeCourse) expect(Math.min(pictures.replicas, pictures.raft, pictures.ingress)).toBeGreaterThan(0);
 	});
 	return ({ world }) => {
 		const news = watchNews(world);
