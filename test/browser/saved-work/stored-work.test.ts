@@ -22,6 +22,8 @@ const snapshot = (page: Page): Promise<unknown> => page.evaluate(() => window.sw
 
 async function expectSession(page: Page, { at, variantSays, nodes, services, probes }: Session): Promise<void> {
 	await page.waitForURL(at ? `**/#/lesson/${at}` : /#\/sandbox\/run/);
+	// The address changes before the session exists.
+	await page.waitForSelector('#terminal');
 	await waitForPage(page);
 	// Some sessions were saved while they were paused.
 	await page.evaluate(() => window.swarmlab.play());
