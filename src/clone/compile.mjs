@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { cachedBuild } from './cache.mjs';
 import { PROJECT } from './fingerprint.mjs';
 
-/** The command imports `test/real` for its commands that test Swarmlab itself. */
+/** The commands that test Swarmlab itself are in `test/real`, and use helpers from `test/support`. */
 const SOURCES = ['src', 'test/real', 'test/support'];
 
 /** Packages that can't be bundled, because they have native code or load their own files. */

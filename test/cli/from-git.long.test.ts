@@ -1,14 +1,13 @@
 // Installs the latest commit as a git dependency, which npm builds in a clone of its own. installed.ts tries the package's features.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 test('the package can be installed from its repository', () => {
-	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-from-git-'));
-	onTestFinished(() => rmSync(folder, { recursive: true }));
+	const folder = temporaryFolder();
 	const env = { ...process.env, SWARMLAB_DIST: resolve('dist') };
 	const run = (program: string, args: readonly string[], input = ''): string =>
 		execFileSync(program, args, { cwd: folder, env, input, encoding: 'utf8' });

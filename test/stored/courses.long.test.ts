@@ -21,7 +21,7 @@ afterAll(() => rmSync(place, { recursive: true }));
 /** The archived lessons that this file has played so far. */
 const played: Lesson[] = [];
 
-/** Returns true if an earlier release has the same lesson, or today's course, which `lessons/lessons.long` plays. */
+/** Returns true if an earlier release has the same lesson, or today's course, which `course/lessons.long` plays. */
 function isPlayedAnyway(lesson: Lesson): boolean {
 	const today = COURSE.files.filter(({ id, language }) => id === lesson.id && language === lesson.language);
 	return [...played, ...today.map(courseLesson)].some((other) => isDeepStrictEqual(other, lesson));
