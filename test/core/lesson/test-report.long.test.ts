@@ -101,6 +101,12 @@ describe('a failed test', () => {
 		);
 	});
 
+	it('tells whose request has failed, although a local one takes no time', () => {
+		const curl = (options: string, path: string): string => `wrk1$ curl ${options} 127.0.0.1:8080/${path}`;
+		const report = reportOf('test.code == 0', curl('-s', 'a'), curl('-fs', 'b'), curl('-s', 'c'));
+		expect(textOf(report)).toBe('The request from wrk1 got status 404.');
+	});
+
 	it('tells an error status from an unexpected page, and shows no pattern', () => {
 		const wants = "test.output.contains('Teapot')";
 		expect(textOf(reportOf(wants, 'mgr1$ curl -s 127.0.0.1:8080/tea'))).toBe('The request from mgr1 got status 404.');
@@ -155,7 +161,7 @@ it("doesn't word an incident's deeds or sightings with one of its spoilers", () 
 					...{ machine: 'a', container: '', files: [], code: 0, started: 0, ended: 0, docker: true }
 				}));
 				const result = { code: 0, stdout: '', stderr: '' };
-				return deedsOf([{ action, result, from: 0, to: 1, leader: 'a' }], ran, true);
+				return deedsOf([{ action, result, from: 0, to: 1, leader: 'a', programs: ran, statuses: [] }], true);
 			});
 			count += deeds.length;
 			const texts = deeds.flatMap((deed) => [textOf({ deeds: [deed], seen: [], at: 1 }), worded(deed, trials.deeds)]);

@@ -8,7 +8,7 @@ import type { TestFacts, TimedResult } from '../run/test-goal.ts';
 import { programsIn, redirectsToFile } from '../script/command-effects.ts';
 import type { ProgramFacts } from '../snapshot/programs.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
-import { programsOf, scriptIn } from './deeds.ts';
+import { scriptIn } from './deeds.ts';
 import type { Sighting } from './test-report.ts';
 
 /** The end of a test. */
@@ -44,7 +44,7 @@ export function codeSighting(scene: Scene): TimedSighting {
 	const failed = commands.find(({ result }) => result.code !== 0);
 	if (!failed) return { sighting: { kind: 'succeeded' }, at: commands.at(-1)?.to ?? scene.view.now };
 	return {
-		sighting: failedRequests(failed, scene) ?? triedPorts(failed, scene) ?? failure(failed, scene),
+		sighting: failedRequests(failed) ?? triedPorts(failed, scene) ?? failure(failed, scene),
 		at: failed.to
 	};
 }
@@ -57,7 +57,7 @@ export function outputSighting(part: string, scene: Scene): TimedSighting | unde
 	const machines = [...new Set(suspects.map(({ action }) => action.node))];
 	const last = suspects.at(-1);
 	if (!last) return undefined;
-	const isRequest = (one: Command): boolean => programsOf(one, scene.now.programs).some(({ name }) => name === 'curl');
+	const isRequest = (one: Command): boolean => one.programs.some(({ name }) => name === 'curl');
 	const printing = suspects.filter((one) => culprit ?? outputOf(one) !== '');
 	const isAboutAnswers = machines.length === 1 && printing.length > 0 && printing.every(isRequest);
 	const plain: Sighting = isAboutAnswers ? { kind: 'answers', machine: machines[0]! } : { kind: 'output', machines };
@@ -92,35 +92,32 @@ function troubleIn(command: Command, scene: Scene): Sighting | undefined {
 	// Tests use `docker exec` to ask questions, to which an error is often the right answer.
 	const isTrouble = ({ name, code }: ProgramFacts): boolean =>
 		code !== 0 && name.startsWith('docker ') && name !== 'docker exec';
-	const hasFailed = programsOf(command, scene.now.programs).some(isTrouble) && !scriptIn(command.action.text);
-	return failedRequests(command, scene) ?? (hasFailed ? failure(command, scene) : undefined);
+	const hasFailed = command.programs.some(isTrouble) && !scriptIn(command.action.text);
+	return failedRequests(command) ?? (hasFailed ? failure(command, scene) : undefined);
 }
 
-function failedRequests(command: Command, { now }: Scene): Sighting | undefined {
+function failedRequests(command: Command): Sighting | undefined {
 	if (scriptIn(command.action.text)) return undefined;
-	const curls = programsOf(command, now.programs).filter(({ name }) => name === 'curl');
+	const curls = command.programs.filter(({ name }) => name === 'curl');
 	const machine = command.action.node;
-	const answers = now.requests.filter(
-		({ ok, time }) => ok && time > command.from / 1000 && time <= command.to / 1000 && curls.length > 0
-	);
+	const answers = curls.length > 0 ? command.statuses : [];
 	// A command that prints the statuses may well expect an error, so all of them matter.
-	// The trace has no status for an encrypted answer.
-	const areKnown = answers.length > 0 && answers.every(({ status }) => status > 0);
+	const areKnown = answers.length > 0 && answers.every((status) => status > 0);
 	if (areKnown && curls.some(({ args }) => args.some((word) => word.includes('%{http_code}'))))
-		return { kind: 'statuses', machine, statuses: [...new Set(answers.map(({ status }) => status))] };
-	const statuses = answers.map(({ status }) => status).filter((status) => status >= 400);
+		return { kind: 'statuses', machine, statuses: [...new Set(answers)] };
+	const statuses = answers.filter((status) => status >= 400);
 	const unanswered = curls.filter(({ code }) => !ANSWERED.includes(code)).length;
 	if (unanswered + statuses.length === 0) return undefined;
 	const total = Math.max(curls.length, unanswered + (curls.length > 1 ? statuses : answers).length);
 	return { kind: 'requests', machine, total, unanswered, errors: statuses.length, statuses: [...new Set(statuses)] };
 }
 
-function triedPorts(command: Command, { now, view, isSecret }: Scene): Sighting | undefined {
+function triedPorts(command: Command, { view, isSecret }: Scene): Sighting | undefined {
 	const nameOf = (host: string): string =>
 		[...view.machines.values()].find(({ address, publicAddress }) => [address, publicAddress].includes(host))?.name ??
 		host;
 	const tries = new Map<string, { ports: string[]; hosts: string[]; isOpen: boolean }>();
-	for (const { name, args, code } of programsOf(command, now.programs)) {
+	for (const { name, args, code } of command.programs) {
 		if (name !== 'nc' || !args.includes('-z')) continue;
 		const [host, ...ports] = args.filter((word, i) => !word.startsWith('-') && args[i - 1] !== '-w');
 		const key = `${ports.join()} ${code === 0}`;
@@ -143,10 +140,10 @@ function triedPorts(command: Command, { now, view, isSecret }: Scene): Sighting 
 	};
 }
 
-function failure(command: Command, { now, isSecret }: Scene): Sighting {
+function failure(command: Command, { isSecret }: Scene): Sighting {
 	const { action, result } = command;
 	if (result.code === TIMED_OUT || result.code === CUT_SHORT) return { kind: 'timedOut', machine: action.node };
-	const failed = programsOf(command, now.programs).filter(({ code }) => code !== 0);
+	const failed = command.programs.filter(({ code }) => code !== 0);
 	// A `grep` that finds nothing is the test's own check, so its name would tell the learner nothing.
 	const first = scriptIn(action.text) ? undefined : failed.find(({ name }) => name !== 'grep');
 	const [program, machine] = [scriptIn(action.text) ?? first?.name, first?.machine ?? action.node];

@@ -14,13 +14,6 @@ const FAULTS: Readonly<Record<string, 'split' | 'repair' | 'killTasks'>> = {
 	'kill task': 'killTasks'
 };
 
-/** Returns the programs that one of the test's commands ran on a machine. Those of containers are mostly health checks. */
-export const programsOf = ({ from, to }: TimedResult, programs: readonly ProgramFacts[]): ProgramFacts[] =>
-	programs.filter(
-		({ container, started, ended }) =>
-			container === '' && started >= from / 1000 && ended <= to / 1000 && (started < to / 1000 || from === to)
-	);
-
 /** Returns the name of the shell script that a line runs, if there is one. */
 export function scriptIn(line: string): string | undefined {
 	const paths = programsIn(line).map(({ name, args }) => (['sh', 'bash', 'ssh'].includes(name) ? args.at(-1) : name));
@@ -28,26 +21,20 @@ export function scriptIn(line: string): string | undefined {
 }
 
 /** @param isSecret true in an incident, where the exact deed could point at the cause */
-export function deedsOf(
-	played: readonly TimedResult[],
-	programs: readonly ProgramFacts[],
-	isSecret: boolean
-): TimedDeed[] {
+export function deedsOf(played: readonly TimedResult[], isSecret: boolean): TimedDeed[] {
 	const deeds = played.flatMap((one) =>
-		deedsOfAction(one, programs).map((deed) => ({ ...(isSecret ? veiled(deed) : deed), from: one.from, to: one.to }))
+		deedsOfAction(one).map((deed) => ({ ...(isSecret ? veiled(deed) : deed), from: one.from, to: one.to }))
 	);
 	return withReboots(joined(deeds));
 }
 
-function deedsOfAction(one: TimedResult, programs: readonly ProgramFacts[]): Deed[] {
-	const { action, result, leader } = one;
+function deedsOfAction({ action, result, leader, programs: ran }: TimedResult): Deed[] {
 	if (action.type === 'wait') return [{ kind: 'wait', names: [] }];
 	if (action.type === 'fault')
 		return result.code === 0 ? singleFaults(action.text).map((text) => faultDeed(text.split(/\s+/), leader)) : [];
 	if (action.type !== 'command') return [];
 	const script = scriptIn(action.text);
 	if (script) return [{ kind: 'script', names: [script] }];
-	const ran = programsOf(one, programs);
 	const changes = ran.flatMap((program) => (program.code === 0 && changeBy(program, program.machine)) || []);
 	if (changes.length > 0) return changes;
 	if (ran.length > 0 && ran.every(({ name }) => name === 'visitors')) return [];

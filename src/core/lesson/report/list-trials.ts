@@ -58,7 +58,7 @@ const changes = ({ deeds }: TestTrial): boolean => deeds.some(isChange);
 
 function trialsOf(take: Take, goal: TestedGoal, report: TestReport | undefined): TestTrial[] {
 	const isSecret = secrecyOf(take.runner.lesson, take.runner.step) === 'incident';
-	const deeds = deedsOf(goal.played, goal.programs, isSecret);
+	const deeds = deedsOf(goal.played, isSecret);
 	// What was done after the failure can't have caused it.
 	const spans = spansOf(deeds, goal.from, goal.to).filter(({ from }, i) => i === 0 || !report || from < report.at);
 	const trials = spans.map((span, index) => {

@@ -1,7 +1,7 @@
 // Reads from a copy's trace what came of one span of a test.
 import type { SeenEvent } from '../../view/cluster.ts';
 import { ANSWERED } from './command-sighting.ts';
-import { programsOf, scriptIn } from './deeds.ts';
+import { scriptIn } from './deeds.ts';
 import { readsVisitors } from './report-test.ts';
 import type { Span } from './spans.ts';
 import type { Take, TestedGoal } from './test-log.ts';
@@ -102,12 +102,7 @@ export function steadyLeader({ leaders, managers }: Take, { deeds }: Span, { fro
 }
 
 /** Counts the requests of the test's own commands, or the visitors' if the goal asks about them. */
-export function trafficIn(
-	take: Take,
-	{ check, played, programs }: TestedGoal,
-	stretch: Stretch,
-	hasFailed: boolean
-): Outcome[] {
+export function trafficIn(take: Take, { check, played }: TestedGoal, stretch: Stretch, hasFailed: boolean): Outcome[] {
 	const events = eventsIn(take, stretch);
 	const visits = events.filter((event) => event.type === 'visit');
 	const requests = { failed: 0, total: 0 };
@@ -115,10 +110,8 @@ export function trafficIn(
 		const isInside = one.from >= stretch.from && one.from <= stretch.to;
 		// A script may poll until a site is up, so its failed requests mean nothing.
 		if (!isInside || one.action.type !== 'command' || scriptIn(one.action.text)) continue;
-		const codes = programsOf(one, programs).flatMap(({ name, code }) => (name === 'curl' ? [code] : []));
-		const errors = take.events.filter(
-			(event) => event.t > one.from && event.t <= one.to && event.type === 'ingress.reply' && event.status >= 400
-		);
+		const codes = one.programs.flatMap(({ name, code }) => (name === 'curl' ? [code] : []));
+		const errors = one.statuses.filter((status) => status >= 400);
 		const unanswered = codes.filter((code) => !ANSWERED.includes(code)).length;
 		const refused = Math.max(errors.length, codes.filter((code) => code === HTTP_ERROR).length);
 		requests.failed += Math.min(codes.length, unanswered + refused);

@@ -46,7 +46,7 @@ export function reportGoal(check: Check, runner: LessonRunner, from: number, fai
 		ofCluster.length > 0
 			? stateOf({ ...check, that: ofCluster.map((part) => `(${part})`).join(' && ') }, runner, from)
 			: {};
-	const deeds = deedsOf(played, scene.now.programs, isSecret);
+	const deeds = deedsOf(played, isSecret);
 	return {
 		deeds: deeds.length > 0 || end === from ? deeds : waited,
 		seen: found.map(({ sighting }) => sighting),

@@ -3,7 +3,6 @@ import type { ClusterView, SeenEvent } from '../../view/cluster.ts';
 import type { Check } from '../lesson-types.ts';
 import type { LessonRunner } from '../run/runner.ts';
 import type { TimedResult } from '../run/test-goal.ts';
-import type { ProgramFacts } from '../snapshot/programs.ts';
 
 /** One goal's test, with its virtual start and end in ms. */
 export interface TestedGoal {
@@ -11,7 +10,6 @@ export interface TestedGoal {
 	from: number;
 	to: number;
 	played: readonly TimedResult[];
-	programs: readonly ProgramFacts[];
 	/** The sequence number of its last event. The next goal's test begins in the same millisecond. */
 	lastSeq: number;
 }
@@ -63,14 +61,7 @@ export class TestLog {
 	/** Notes that a goal's test on the current copy has just ended. */
 	add(check: Check, from: number, played: readonly TimedResult[]): void {
 		const { runner, goals, events } = this.takes.at(-1)!;
-		goals.push({
-			check,
-			from,
-			to: runner.sim.now,
-			played,
-			programs: [...runner.snapshots().now.programs],
-			lastSeq: events.at(-1)?.seq ?? 0
-		});
+		goals.push({ check, from, to: runner.sim.now, played, lastSeq: events.at(-1)?.seq ?? 0 });
 	}
 
 	/** Returns the take that led to the verdict. */

@@ -1,10 +1,11 @@
 import { evaluateCheck } from '../expressions/evaluate.ts';
 import { fillCommand } from '../script/placeholders.ts';
 import { resolveMachines } from '../incident/automatic-actions.ts';
-import type { Check } from '../lesson-types.ts';
+import type { Action, Check } from '../lesson-types.ts';
 import type { TestLog } from '../report/test-log.ts';
 import { playActions, type Machines, type Play, type ActionResult } from './player.ts';
 import type { LessonRunner } from './runner.ts';
+import type { ProgramFacts } from '../snapshot/programs.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
 
 /** Virtual time to wait before testing, so that the learner's last command can take effect. */
@@ -35,6 +36,10 @@ export interface TimedResult extends ActionResult {
 	to: number;
 	/** The machine that was the leader when the action began. */
 	leader: string | undefined;
+	/** The programs that it ran on machines. Those of containers are mostly health checks, and are left out. */
+	programs: ProgramFacts[];
+	/** The HTTP statuses of the answers that published ports gave meanwhile. An encrypted answer has the status 0. */
+	statuses: number[];
 }
 
 export interface GoalFailure {
@@ -71,9 +76,7 @@ export function* testGoal(
 		const action = { ...resolveMachines(written, machines.cluster) };
 		// Substitute placeholders here, so that a failure report shows the actual commands.
 		if (action.type === 'command') action.text = fillCommand(action.text, action.node, machines.cluster);
-		const [from, leader] = [runner.sim.now, runner.view.leader()?.machine];
-		const [one] = yield* playActions([action], machines);
-		played.push({ ...one!, from, to: runner.sim.now, leader });
+		played.push(yield* playTimed(action, runner, machines));
 	}
 	const results = played.map(({ result }) => result);
 	const factsAt = ({ visitors }: Snapshot): TestFacts => ({
@@ -94,4 +97,19 @@ export function* testGoal(
 		yield* machines.wait(POLL_MS);
 		yield;
 	}
+}
+
+/** Several commands can run within one millisecond, so times can't tell which of them a program or a request belongs to. */
+function* playTimed(action: Action, runner: LessonRunner, machines: Machines): Play<TimedResult> {
+	const { sim, view } = runner;
+	const [from, lastSeq, leader] = [sim.now, sim.trace.count, view.leader()?.machine];
+	const earlier = new Set(runner.snapshots().now.programs);
+	const [played] = yield* playActions([action], machines);
+	const programs = runner
+		.snapshots()
+		.now.programs.filter((one) => !earlier.has(one) && one.container === '' && one.started >= from / 1000);
+	const statuses = view.requests.flatMap(({ seqs, stage, status }) =>
+		stage === 'answered' && (seqs[0] ?? 0) > lastSeq ? status : []
+	);
+	return { ...played!, from, to: sim.now, leader, programs, statuses };
 }
