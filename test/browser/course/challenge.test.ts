@@ -108,11 +108,8 @@ it("doesn't pass a solution that's undone while it's being tested", async () => 
 it('says how long a goal still has to wait', async () => {
 	const page = await site.open('#/lesson/ship-database/name');
 	const said = await listenTo(page, '#goals');
-	await page.evaluate(async () => {
-		const fix = "sed -i 's/HOST: mariadb/HOST: db/' compose.yaml && docker stack deploy -c compose.yaml shop";
-		await window.swarmlab.run(fix, { node: 'mgr1' });
-		window.swarmlab.speed(2);
-	});
+	const fix = "sed -i 's/HOST: mariadb/HOST: db/' compose.yaml && docker stack deploy -c compose.yaml shop";
+	await page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), fix);
 	const countdown = /you'll reach this goal in [1-5] s/;
 	await expect.poll(said).toContainEqual(expect.stringMatching(countdown));
 	await page.locator('#goals').getByText(countdown).waitFor({ state: 'detached' });

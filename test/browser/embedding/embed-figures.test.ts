@@ -81,9 +81,9 @@ it("a figure takes its own height, and follows the page's width, theme and langu
 	expect(await page.evaluate(() => history.length)).toBe(2);
 	await picture(page, 'embedded figure');
 	await frame.getByText(en.asText).click();
-	expect(await fitted(frame)).toBeGreaterThan(height);
+	await expect.poll(() => fitted(frame)).toBeGreaterThan(height);
 	await frame.getByText(en.asText).click();
-	expect(await fitted(frame)).toBe(height);
+	await expect.poll(() => fitted(frame)).toBe(height);
 
 	await page.setViewportSize({ width: 390, height: 800 });
 	await page.locator('swarm-lab').evaluate((element) => element.setAttribute('lang', 'zh-CN'));
@@ -111,6 +111,7 @@ it("a figure's embed codes work, and the plain one even without JavaScript", asy
 	await choose(frame, en.share, en.embed.element);
 	const element = await frame.getByRole('textbox').inputValue();
 	await choose(frame, en.share, en.embed.frame);
+	await expect.poll(() => frame.getByRole('textbox').inputValue()).toContain('<iframe');
 	const plain = await frame.getByRole('textbox').inputValue();
 
 	await ready(await openPost(element));

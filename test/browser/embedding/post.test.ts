@@ -270,7 +270,9 @@ it("keeps the page's last block above the sheet, and offers earlier blocks only 
 	await button(3).click();
 	await page.getByRole('button', { name: 'Only this one' }).click();
 	await expect.poll(() => status(3)).toBe('Ran on alpha');
-	expect((await boxOf(button(3))).bottom).toBeLessThan((await boxOf(page.locator('.dock'))).top);
+	await expect
+		.poll(async () => (await boxOf(page.locator('.dock'))).top - (await boxOf(button(3))).bottom)
+		.toBeGreaterThan(0);
 	expect((await boxOf(page.locator('details pre'))).top).toBeGreaterThan(50);
 	await button(1).click();
 	await expect.poll(() => status(1)).toBe('Failed on alpha');

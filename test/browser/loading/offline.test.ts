@@ -136,6 +136,10 @@ async function countVersions(): Promise<number> {
 	return lists.filter(Boolean).length;
 }
 const stored = (page: Page): Promise<number> => page.evaluate(countVersions);
+/** Browsers fill a cache at low priority, so that takes many times longer while other tests keep the cores busy. */
+const CACHING = { timeout: 3 * WAIT_TIMEOUT_MS, interval: 250 };
+const waitForCopies = (page: Page, count: number): Promise<void> =>
+	expect.poll(() => stored(page), CACHING).toBe(count);
 
 const isNext = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.querySelector('meta[name=next]') !== null);
@@ -162,7 +166,7 @@ it('completes an interrupted copy by itself, and takes back its warning', async 
 		.poll(() => page.locator(NOTE).allTextContents())
 		.toContainEqual(expect.stringContaining(offline.interrupted));
 	await context.unroute('**/files.json');
-	await expect.poll(() => stored(page)).toBe(1);
+	await waitForCopies(page, 1);
 	await expect.poll(() => page.locator(NOTE).count()).toBe(0);
 });
 
@@ -170,7 +174,7 @@ it("caches the reader's language first, skips the previews, and serves the next 
 	publish('some/path', byTier(smallSite, DIST));
 	await context.addInitScript(() => localStorage.setItem('swarmlab.language', '"zh-CN"'));
 	const page = await open('some/path/first-swarm.html');
-	await expect.poll(() => stored(page)).toBe(1);
+	await waitForCopies(page, 1);
 	const names = await page.evaluate(async () =>
 		(await (await caches.open((await caches.keys())[0]!)).keys()).map(({ url }) => url)
 	);
@@ -209,7 +213,7 @@ it('asks before caching anything in data saver mode', async () => {
 	await page.getByRole('button', { name: offline.store }).click();
 	// The choice to cache the site despite the data saver is remembered after a reload.
 	await page.reload();
-	await expect.poll(() => stored(page)).toBe(1);
+	await waitForCopies(page, 1);
 	expect(await page.locator(NOTE).count()).toBe(0);
 });
 
@@ -219,7 +223,7 @@ describe('after one visit', () => {
 		const page = await open('some/path/');
 		// Caching must not start before the page has loaded.
 		expect(requested.filter((url) => /files\.json|service-worker/.test(url))).toEqual([]);
-		await expect.poll(() => stored(page)).toBe(1);
+		await waitForCopies(page, 1);
 		disconnect();
 
 		await page.evaluate(() => (location.hash = '#/lesson/deep-dive-managers'));
@@ -256,7 +260,7 @@ describe('after one visit', () => {
 		const visitor = await start();
 		try {
 			await visitor.open(`${address}some/path/#/lesson/pi-swarm-mode/version`);
-			await expect.poll(() => visitor.ask(countVersions)).toBe(1);
+			await expect.poll(() => visitor.ask(countVersions), CACHING).toBe(1);
 			disconnect();
 			await visitor.open(`${address}some/path/first-swarm.html`);
 			await expect.poll(() => visitor.ask(() => document.querySelectorAll('#lesson h1').length)).toBe(1);
@@ -293,7 +297,7 @@ describe('an update', () => {
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'docker version');
 		await shows(page, 'pi6', 'linux/arm');
-		await expect.poll(() => stored(page)).toBe(1);
+		await waitForCopies(page, 1);
 
 		publishNext('some/path');
 		await comeBack(page);
@@ -319,7 +323,7 @@ describe('an update', () => {
 
 	it("is ignored if it's broken, and the next update still installs", async () => {
 		const page = await open('some/path/');
-		await expect.poll(() => stored(page)).toBe(1);
+		await waitForCopies(page, 1);
 		const folder = join(host, 'some/path');
 		publishNext('some/path');
 		const list = readFileSync(join(folder, 'files.json'), 'utf8');
@@ -333,7 +337,7 @@ describe('an update', () => {
 		await page.close();
 		const next = await open('some/path/');
 		expect(await isNext(next)).toBe(true);
-		await expect.poll(() => stored(next)).toBe(2);
+		await waitForCopies(next, 2);
 		// The new version is also the one that's served offline.
 		disconnect();
 		await next.reload();
@@ -344,9 +348,9 @@ describe('an update', () => {
 	it('that removes the site clears its cache, but not those of other sites on the same host', async () => {
 		publish('other');
 		const other = await open('other/');
-		await expect.poll(() => stored(other)).toBe(1);
+		await waitForCopies(other, 1);
 		const page = await open('some/path/');
-		await expect.poll(() => stored(page)).toBe(1);
+		await waitForCopies(page, 1);
 		await page.close();
 		rmSync(join(host, 'some/path'), { recursive: true });
 		mkdirSync(join(host, 'some/path'));
@@ -354,7 +358,7 @@ describe('an update', () => {
 		const gone = await context.newPage();
 		await gone.goto(`${address}some/path/`);
 		expect(await gone.locator('h1').textContent()).toBe('Another site');
-		await expect.poll(() => stored(gone)).toBe(0);
+		await waitForCopies(gone, 0);
 		expect(await stored(other)).toBe(1);
 		expect(existsSync(join(host, 'other/files.json'))).toBe(true);
 		disconnect();
@@ -375,7 +379,7 @@ describe('a host that changes files', () => {
 	it('can be cached for offline use, unless it serves a page from another version', async () => {
 		changed = withAdditions;
 		const page = await open('some/path/');
-		await expect.poll(() => stored(page)).toBe(1);
+		await waitForCopies(page, 1);
 		// The script that the host injects must not be mistaken for a new version of the site.
 		await page.goto(`${address}some/path/index.html`);
 		await Promise.all([page.waitForRequest(/files\.json/), waitForPage(page)]);

@@ -100,6 +100,7 @@ it('a lesson opens in the language that was chosen while it was loading', async 
 	await page.getByRole('button', { name: 'English' }).click();
 	await page.locator('html[lang=en]').waitFor();
 	release();
-	await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe('Create a swarm');
+	// Only an incident has this button.
+	await page.locator('button.fixed').first().waitFor();
 	expect(await page.locator('#lesson article').getAttribute('lang')).toBe('en');
 });
