@@ -20,6 +20,17 @@ export async function waitForPage(page: Page): Promise<void> {
 	await waitForPanes(page);
 }
 
+/**
+ * Waits until the page has followed its address, and the session has finished its replay. Use it after a link, a click or
+ * a file has opened a session, because `waitForPage` only waits for a page's first one.
+ */
+export async function waitForSession(page: Page): Promise<void> {
+	await page.waitForSelector('#terminal', { state: 'attached' });
+	// Every method of the API that returns a promise waits for the session.
+	await page.evaluate(() => window.swarmlab.hash());
+	await waitForPanes(page);
+}
+
 /** Waits until the terminal and the diagram have content. A page may have only one of them, or none. */
 export async function waitForPanes(page: Page): Promise<void> {
 	await page.waitForFunction(
