@@ -60,6 +60,26 @@ export async function listenTo(page: Page, selector: string): Promise<() => Prom
 	return () => texts.jsonValue();
 }
 
+/**
+ * Looks out for an element that's only shown for a while. Call this before the action that shows it.
+ * @param selector a CSS selector, without Playwright's extensions
+ * @returns a function that waits until the element has been there with `text`
+ */
+export async function lookOutFor(page: Page, selector: string, text = ''): Promise<() => Promise<void>> {
+	const sighting = await page.evaluateHandle(
+		([wanted, part]) => {
+			const state = { isSeen: false };
+			new MutationObserver((_, observer) => {
+				state.isSeen = [...document.querySelectorAll(wanted)].some((one) => one.textContent.includes(part));
+				if (state.isSeen) observer.disconnect();
+			}).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });
+			return state;
+		},
+		[selector, text] as const
+	);
+	return async () => void (await page.waitForFunction(({ isSeen }) => isSeen, sighting));
+}
+
 /** Waits for two animation frames, by which time pending scroll events and observer callbacks have been delivered. */
 export async function waitForFrames(page: Page): Promise<void> {
 	await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
