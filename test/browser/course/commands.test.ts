@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, isFocused, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+import { listenTo, lookOutFor } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -104,18 +105,20 @@ describe('a learner who has misspelt an image', () => {
 		const page = await site.open('#/lesson/first-swarm/service');
 		const next = page.locator('#lesson footer .next');
 		const goals = page.locator('#lesson .goals');
-		const news = page.locator('#spoken');
+		const spoken = await listenTo(page, '#spoken');
+		const news = async (): Promise<string> => (await spoken()).join('\n');
 		const title = await page.locator('#lesson h1').textContent();
 		const place = await next.boundingBox();
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker service create --name web ngnix');
 		const note = page.locator('#terminal .hanging');
-		await expect.poll(() => news.textContent()).toContain('You chose that image with');
+		await expect.poll(news).toContain('You chose that image with');
 		// Only the lesson gives the reason.
 		await expect.poll(() => note.textContent()).toContain('This command is waiting for web.');
 		expect(await page.locator('#explanation').textContent()).not.toMatch(/ngnix|failed/);
+		const hasRefused = await lookOutFor(page, '[role=status]', en.step.notOver);
 		await next.click({ force: true });
-		await page.getByRole('status').getByText(en.step.notOver).waitFor();
+		await hasRefused();
 		await note.getByRole('button', { name: en.command.stop }).click();
 		await shows(page, 'mgr1', /root@mgr1 \$$/);
 
@@ -144,8 +147,8 @@ describe('a learner who has misspelt an image', () => {
 		await page.locator('[role=tab][data-pane=web]').click();
 		await page.locator('.web form .button').click();
 		await expect.poll(() => next.getAttribute('aria-disabled')).toBe('false');
-		expect(await goals.textContent()).toContain(en.goals.stepDone);
-		await expect.poll(() => news.textContent()).toContain(en.goals.stepDone);
+		await expect.poll(() => goals.textContent()).toContain(en.goals.stepDone);
+		await expect.poll(news).toContain(en.goals.stepDone);
 		expect(await next.boundingBox()).toEqual(place);
 		expect(await page.locator('#lesson h1').textContent()).toBe(title);
 	});

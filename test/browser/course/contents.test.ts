@@ -45,6 +45,7 @@ describe('the contents', () => {
 		await typeLine(page, 'docker version');
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
 		await page.getByRole('button', { name: /^Next: / }).click();
+		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Find the new commands');
 		await page.evaluate(() => (location.hash = '#/contents'));
 		await page.waitForSelector('.card');
 		expect(await page.locator('.card').textContent()).toContain('Find the new commands');

@@ -4,6 +4,7 @@ import { changesNothing } from '../../../src/core/lesson/script/command-effects.
 import { errors as words } from '../../../src/languages/en/errors.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
+import { waitForPage } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -34,6 +35,7 @@ it('finds a pasted error and opens a cluster that has it, where the fix works an
 	await page.locator('#lesson .command').first().waitFor();
 	await shows(page, 'mgr1', "port '80' is already in use");
 	await page.reload();
+	await waitForPage(page);
 	await page.locator('#lesson .command').first().waitFor();
 	await shows(page, 'mgr1', "port '80' is already in use");
 	const copied = await selectAll(page, '#lesson');
@@ -55,14 +57,19 @@ it('finds a pasted error and opens a cluster that has it, where the fix works an
 	// In a full terminal, the help link sits below the prompt, so that it covers no output.
 	await typeLine(page, 'seq 99; docker swarm init');
 	await shows(page, 'mgr1', /99[^]*already part[^]*\$ *$/);
-	const [rows, link] = [await page.locator('.xterm-screen:visible').boundingBox(), await offer.boundingBox()];
-	expect(link!.y).toBeGreaterThanOrEqual(rows!.y + rows!.height - 1);
+	const gap = async (): Promise<number> => {
+		const [rows, link] = [await page.locator('.xterm-screen:visible').boundingBox(), await offer.boundingBox()];
+		return link!.y - (rows!.y + rows!.height);
+	};
+	await expect.poll(gap).toBeGreaterThanOrEqual(-1);
 	await typeLine(page, 'docker node ls');
 	await offer.waitFor({ state: 'detached' });
 
 	await page.getByRole('button', { name: en.search.title }).click();
 	await page.getByLabel(en.search.field).fill('context deadline exceeded');
-	expect(await page.locator('dialog [data-stop]').first().getAttribute('href')).toBe('errors.html#deadline-exceeded');
+	await expect
+		.poll(() => page.locator('dialog [data-stop]').first().getAttribute('href'))
+		.toBe('errors.html#deadline-exceeded');
 	await page.getByLabel(en.search.field).fill('error: the service has caught fire');
 	await page.locator('dialog .results').getByText(words.notFound).waitFor();
 });

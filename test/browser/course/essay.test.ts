@@ -7,7 +7,7 @@ import { playFigure } from '../../../src/core/lesson/figure/play-now.ts';
 import { essayPageName } from '../../../src/site/essay/page-name.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
 import { axe, isComplaint, tabTo, useSite } from '../support/site.ts';
-import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
+import { lookOutFor, WAIT_TIMEOUT_MS } from '../support/waits.ts';
 import { byTier } from '../../support/tiers.ts';
 
 const site = useSite();
@@ -68,9 +68,10 @@ test.each(byTier([PHONE], [{}, PHONE]))(
 		await page.goto(`${site.origin}/${PAGE}#figure-${figures[0]!.id}`, { waitUntil: 'domcontentloaded' });
 		const before = await places(page);
 		await page.locator('.essay-figure summary').first().focus();
+		const hasPlayed = await lookOutFor(page, 'figure[data-state=playing]');
 		release();
 		await awake(page);
-		await page.waitForSelector('figure[data-state=playing]');
+		await hasPlayed();
 		expect(await places(page)).toEqual(before);
 		expect(await page.locator('summary:focus').count()).toBe(1);
 	}
@@ -138,7 +139,7 @@ test('on a projector, each figure fits the screen alone, and the arrow keys lead
 	expect(await axe(page)).toEqual([]);
 	await page.keyboard.press('Escape');
 	expect(await slide.count()).toBe(figures.length);
-	expect(page.url()).toBe(`${site.origin}/${PAGE}#figure-${figures.at(-1)!.id}`);
+	await expect.poll(() => page.url()).toBe(`${site.origin}/${PAGE}#figure-${figures.at(-1)!.id}`);
 });
 
 test('on a projector, a switch only captures the arrow keys if it was focused by keyboard', async () => {
@@ -149,11 +150,11 @@ test('on a projector, a switch only captures the arrow keys if it was focused by
 	const before = await chosen.innerText();
 	await tabTo(page, chosen);
 	await page.keyboard.press('ArrowRight');
+	await expect.poll(() => chosen.innerText()).not.toBe(before);
 	expect(page.url()).toContain(`#figure-${figures[at]!.id}`);
-	expect(await chosen.innerText()).not.toBe(before);
 	await positions.first().click();
 	await page.keyboard.press('ArrowRight');
-	expect(page.url()).toContain(`#figure-${figures[at + 1]!.id}`);
+	await expect.poll(() => page.url()).toContain(`#figure-${figures[at + 1]!.id}`);
 
 	await page.emulateMedia({ media: 'print' });
 	expect(await page.locator('.essay-figure:visible').count()).toBe(figures.length);

@@ -106,6 +106,16 @@ async function measureAll(page: Page, id: ExperimentId, parameter: number): Prom
 	return rows;
 }
 
+/** Keeps all but the next `count` simulations from the worker, so that an experiment can't finish before it's stopped. */
+async function hangAfter(page: Page, count: number): Promise<void> {
+	await page.evaluate((left) => {
+		const post = Reflect.get(Worker.prototype, 'postMessage');
+		Worker.prototype.postMessage = function (this: Worker, ...parts: unknown[]) {
+			if (!JSON.stringify(parts[0]).includes('"measure"') || left-- > 0) Reflect.apply(post, this, parts);
+		};
+	}, count);
+}
+
 describe('the experiments of the lesson on managers', () => {
 	it('run by keyboard, show the same results as in Node, and can be stopped', async () => {
 		const page = await site.open(stepWith('split'));
@@ -125,8 +135,9 @@ describe('the experiments of the lesson on managers', () => {
 		await expect.poll(() => figure(page).locator('[role=radio]').first().textContent()).toBe('3');
 		const button = figure(page).locator('.run button');
 		await tabTo(page, button);
+		await hangAfter(page, 3);
 		await page.keyboard.press('Enter');
-		await expect.poll(async () => (await table(page)).worlds).toBeGreaterThan(1);
+		await expect.poll(async () => (await table(page)).worlds).toBe(3);
 		expect(await isFocused(button)).toBe(true);
 		const workers = page.workers().length;
 		await page.keyboard.press('Enter');

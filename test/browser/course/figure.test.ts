@@ -13,7 +13,7 @@ import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { downloadPicture } from '../support/picture-dialog.ts';
 import { axe, shows, textOf, useSite } from '../support/site.ts';
-import { waitForPage, waitForFrames } from '../support/waits.ts';
+import { lookOutFor, waitForFrames, waitForPage } from '../support/waits.ts';
 
 const FOLDER = 'test/support/data/lessons/with-figures';
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-figures-'));
@@ -39,6 +39,11 @@ const reaches = (figure: Locator, state: string): Promise<void> =>
 	expect.poll(() => figure.getAttribute('data-state')).toBe(state);
 const text = async (figure: Locator, part: string): Promise<string> =>
 	(await figure.locator(part).innerText()).replace(/\s+/g, ' ').trim();
+/** Waits for a result. The state alone can still be that of an earlier setting's run. */
+const endsWith = (figure: Locator, result: string): Promise<void> =>
+	expect
+		.poll(async () => [await figure.getAttribute('data-state'), await text(figure, '.result')])
+		.toEqual(['ended', result]);
 const button = (figure: Locator, name: string): Locator => figure.getByRole('button', { name, exact: true });
 
 it('works with the keyboard, keeps the previous result, and says when the goal is reached', async () => {
@@ -66,14 +71,22 @@ it('works with the keyboard, keeps the previous result, and says when the goal i
 });
 
 it('autoplays once and only while visible, without announcements or height changes', async () => {
-	const { page, figure } = await open('health', { reducedMotion: 'no-preference' });
-	const heights = await figure.evaluateHandle((element: HTMLElement) => {
+	// Begin in a step without figures, so that this one can't play to its end while the page is opening.
+	const { page, figure } = await open('end', { reducedMotion: 'no-preference' });
+	const heights = await page.evaluateHandle(() => {
 		const seen = new Set<number>();
-		new ResizeObserver(() => seen.add(element.offsetHeight)).observe(element);
+		const sizes = new ResizeObserver(([entry]) => seen.add((entry!.target as HTMLElement).offsetHeight));
+		new MutationObserver((_, observer) => {
+			const element = document.querySelector<HTMLElement>('#lesson figure[data-state]');
+			if (element) sizes.observe(element);
+			if (element?.dataset['state'] !== 'playing') return;
+			element.style.translate = '0 300vh';
+			observer.disconnect();
+		}).observe(document, { subtree: true, childList: true, attributeFilter: ['data-state'] });
+		location.hash = '#/lesson/with-figures/health';
 		return seen;
 	});
 	await reaches(figure, 'playing');
-	await figure.evaluate((element) => (element.style.translate = '0 300vh'));
 	await waitForFrames(page);
 	// Installing the fake clock resets `performance.now`, so fast-forward it to keep time from going backwards.
 	const elapsed = await page.evaluate(() => Math.ceil(performance.now()));
@@ -102,8 +115,7 @@ it('follows a slider and a button in quick succession, on a phone', async () => 
 	});
 	for (const key of ['Home', 'ArrowRight', 'End']) await figure.getByRole('slider').press(key);
 	await button(figure, "Cut wrk1's power").click();
-	await reaches(figure, 'ended');
-	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 3 }, ['cut']));
+	await endsWith(figure, inNode('spread', { replicas: 3 }, ['cut']));
 	expect(await text(figure, 'ol[translate]')).toContain('--replicas 6 nginx wrk1 断电。');
 	expect(await figure.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
 	expect(await axe(page)).toEqual([]);
@@ -123,13 +135,18 @@ it('continues a paused moment in the sandbox, with the commands that led there',
 			}
 		}).observe(element, { subtree: true, childList: true, characterData: true });
 	});
+	// The update continues in the sandbox, so that page reads its state as soon as the cluster has started.
+	await page.context().addInitScript(() => {
+		const timer = setInterval(() => {
+			if (!('swarmlab' in window)) return;
+			clearInterval(timer);
+			void window.swarmlab
+				.run("docker service inspect -f '{{.UpdateStatus.State}}' web")
+				.then(({ stdout }) => (document.documentElement.dataset['update'] = stdout));
+		});
+	});
 	const [sandbox] = await Promise.all([page.context().waitForEvent('page'), button(figure, en.play).click()]);
-	// The update continues in the sandbox, so read its state as soon as the cluster has started.
-	await sandbox.waitForFunction(() => 'swarmlab' in window);
-	const { stdout } = await sandbox.evaluate(() =>
-		window.swarmlab.run("docker service inspect -f '{{.UpdateStatus.State}}' web")
-	);
-	expect(stdout).toBe('updating\n');
+	expect(await sandbox.locator('html[data-update]').getAttribute('data-update')).toBe('updating\n');
 	await reaches(figure, 'paused');
 	await waitForPage(sandbox);
 	await shows(sandbox, 'mgr1', 'docker service update -d --image shop:2 web');
@@ -147,7 +164,7 @@ it('can be saved, embedded and printed without having been played', async () => 
 	const svg = await textOf(await downloadPicture(page, 'svg'));
 	for (const text of ['wrk2', 'Replicas: 5']) expect(svg).toContain(`>${text}</text>`);
 	await choose(en.embed.element);
-	expect(await figure.getByRole('textbox').inputValue()).toContain('figure="with-figures/spread"');
+	await expect.poll(() => figure.getByRole('textbox').inputValue()).toContain('figure="with-figures/spread"');
 	expect(await figure.getAttribute('data-state')).toBe('still');
 
 	await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
@@ -170,11 +187,11 @@ it("shows an error if its worker can't start, and can be retried", async () => {
 	await reaches(figure, 'failed');
 	expect(await text(figure, '.failure')).toContain(en.failed);
 	await page.evaluate(() => dispatchEvent(new Event('mended')));
+	const hasPlayed = await lookOutFor(page, '#lesson figure[data-state=playing]');
 	await button(figure, en.retry).click();
-	await reaches(figure, 'playing');
+	await hasPlayed();
 	await figure.getByRole('slider').press('End');
-	await reaches(figure, 'ended');
-	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 3 }));
+	await endsWith(figure, inNode('spread', { replicas: 3 }));
 });
 
 it("appears in the lesson's static page without JavaScript", async () => {
@@ -197,5 +214,5 @@ it.each([
 	const before = await page.locator('.first').getByRole('figure').boundingBox();
 	await site.picture(page, `figure/early-${options.locale}`);
 	release();
-	expect(await page.locator('#lesson figure').boundingBox()).toEqual(before);
+	await expect.poll(() => page.locator('#lesson figure').boundingBox()).toEqual(before);
 });

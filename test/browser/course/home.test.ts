@@ -13,7 +13,7 @@ import { film as filmWords } from '../../../src/languages/en/film.ts';
 import { COURSE, courseLesson } from '../../course/course.ts';
 import { incidents } from '../../course/incidents/incidents.ts';
 import { axe, isFocused, startSandbox, useSite } from '../support/site.ts';
-import { waitVirtual } from '../support/waits.ts';
+import { lookOutFor, waitVirtual } from '../support/waits.ts';
 import { clusterChip, openExtra } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
@@ -70,7 +70,7 @@ describe('the start page', () => {
 		});
 		await page.evaluate((all) => all.forEach(([key, value]) => localStorage.setItem(key, value)), stored);
 		await page.reload();
-		expect(await page.locator('main .current').textContent()).toContain(en.home.afterCore);
+		await expect.poll(() => page.locator('main .current').textContent()).toContain(en.home.afterCore);
 		expect(await page.locator('main .primary').getAttribute('href')).toBe('#/lesson/live-servers');
 	});
 
@@ -197,10 +197,12 @@ describe('the tour on the start page', () => {
 		await page.locator('.demo .still:visible', { hasText: 'web.8' }).waitFor();
 		const before = await page.locator('.demo').boundingBox();
 		await page.getByRole('button', { name: demoWords.pull }).click();
+		const hasPulled = await lookOutFor(page, '.demo[data-shot] .caption', captions.workerOff('wrk1'));
+		const hasGoneOn = await lookOutFor(page, '.demo[data-shot="2"]');
 		release();
-		await caption(page).toContain(captions.workerOff('wrk1'));
+		await hasPulled();
 		expect(await page.locator('.demo').boundingBox()).toEqual(before);
-		await page.waitForSelector('.demo[data-shot="2"]');
+		await hasGoneOn();
 	});
 });
 

@@ -6,7 +6,7 @@ import { incident as zh } from '../../../src/languages/zh-CN/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { isChosen } from '../../course/chosen.ts';
 import { incidents } from '../../course/incidents/incidents.ts';
-import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
+import { axe, enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 import { byTier } from '../../support/tiers.ts';
 
@@ -34,6 +34,7 @@ describe('an incident', () => {
 		expect(await page.getByRole('button', { name: enPage.time.timeline }).isDisabled()).toBe(true);
 
 		await run(page, 'docker stack rm acme', 'Removing service');
+		await prompted(page, 'mgr1');
 		await press(page, en.fixed);
 		await page.getByText("Some visitors don't get a page").waitFor();
 		await page.getByText('All 12 requests from mgr1 failed.').waitFor();
@@ -41,6 +42,7 @@ describe('an incident', () => {
 		await press(page, enPage.timeMachine.undo);
 		await page.locator('#goals [data-trial]').waitFor({ state: 'detached' });
 		await run(page, `sed -i 's/per_node: 1/per_node: 2/' ${FILE}; docker stack deploy -c ${FILE} acme`, 'Updating');
+		await prompted(page, 'mgr1');
 
 		await page.reload();
 		await isReady(page);
@@ -76,10 +78,10 @@ describe('an incident', () => {
 		await page.locator('.visitors [data-menu=visit]').first().waitFor();
 		expect(await page.locator('button[data-menu=visit]').count()).toBe(0);
 		const stack = "$(docker stack ls --format '{{.Name}}')";
-		await run(page, `cd /srv/${stack}; sed -i s/768M/64G/ *.yaml; docker stack deploy -c *.yaml ${stack}`, 'Updating');
-		await run(page, 'echo do""ne', 'done');
-		// Slow down, so that the learner's cluster can't recover while a busy machine is still testing the copy.
+		// Slow down before the fix, so that the learner's cluster can't recover before a busy machine has tested the copy.
 		await page.evaluate(() => window.swarmlab.speed(0.1));
+		await run(page, `cd /srv/${stack}; sed -i s/768M/64G/ *.yaml; docker stack deploy -c *.yaml ${stack}`, 'Updating');
+		await prompted(page, 'mgr1');
 		await press(page, en.fixed);
 		await page.getByText(en.recovering).waitFor();
 		await page.evaluate(() => window.swarmlab.speed(1));
@@ -123,9 +125,9 @@ describe('an incident', () => {
 		await page.locator('#diagram samp', { hasText: 'bind source path does not exist' }).waitFor();
 		await page.locator('#diagram svg', { hasText: '/pages:/usr/share/nginx/html' }).first().waitFor();
 		await page.locator('#clues circle').nth(1).waitFor();
-		expect(await page.locator('#clues svg text').allTextContents()).toEqual(
-			await page.locator('#clues li i').allTextContents()
-		);
+		await expect
+			.poll(() => page.locator('#clues svg text').allTextContents())
+			.toEqual(await page.locator('#clues li i').allTextContents());
 		await site.picture(page, 'incident/error');
 		await run(page, 'docker service rm $(docker service ls -q); echo do""ne', 'done');
 		await expect.poll(diagram).not.toContain('does not exist');

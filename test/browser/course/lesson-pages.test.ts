@@ -77,5 +77,5 @@ it('lays out the first step before it runs its scripts', async () => {
 	expect(await page.evaluate(() => 'swarmlab' in window), 'there when the page has loaded').toBe(true);
 	expect(early, 'downloaded meanwhile').toEqual(['index']);
 	expect(compiled, 'tags that would compile it').toBe(0);
-	expect(scripts.toSorted()).toEqual(['index', 'live-screens']);
+	await expect.poll(() => scripts.toSorted()).toEqual(['index', 'live-screens']);
 });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { Learner, type DiagramKey } from '../lessons/learner.ts';
 import { solve } from '../lessons/solve.ts';
-import { axe, screen, tabTo, useSite } from '../support/site.ts';
+import { axe, prompted, screen, tabTo, useSite } from '../support/site.ts';
 import { stepLabels } from '../support/steps.ts';
 import { COURSE, courseLesson } from '../../course/course.ts';
 
@@ -26,6 +26,7 @@ class PiLearner extends Learner {
 
 	/** Returns the output of the last command in a machine's terminal. */
 	async answer(node: string): Promise<string> {
+		await prompted(this.page, node);
 		const commands = (await screen(this.page, node)).split(/^root@\w+ \$ ?/m);
 		return commands.at(-2)!.replace(/^.*\n/, '');
 	}
@@ -67,7 +68,7 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		// The diagram shows a request entering at the node without a task, and crossing the overlay network to the task.
 		const alternative = await learner.text('ingress');
 		expect(alternative).toMatch(new RegExp(`\\d ${other}:80 .*whoami\\.1`));
-		expect(await learner.marks('[data-task]', 'data-machine')).toEqual([runs]);
+		await expect.poll(() => learner.marks('[data-task]', 'data-machine')).toEqual([runs]);
 		expect(await learner.marks('[data-port]', 'data-machine')).toContain(other);
 	},
 	async scale(learner) {
@@ -112,9 +113,8 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 	},
 	async back(learner) {
 		await learner.look('replicas');
-		const on = [...(await learner.running()).values()];
-		expect(on.filter((machine) => machine === 'pi1').length).toBeGreaterThan(0);
-		expect(on).toHaveLength(8);
+		await expect.poll(async () => (await learner.running()).size).toBe(8);
+		expect([...(await learner.running()).values()]).toContain('pi1');
 		await learner.look('ingress');
 		expect(await learner.text('ingress')).toMatch(/pi1:80/);
 	}

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, startSandbox, useSite } from '../support/site.ts';
+import { lookOutFor } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -19,6 +20,7 @@ it('a learner who works ahead can continue, and an earlier step shows the cluste
 	const next = page.locator('#lesson footer .next.primary');
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await expect.poll(async () => (await run(page, 'docker node ls')).stdout.match(/Ready/g)?.length).toBe(3);
+	await page.evaluate(() => window.swarmlab.speed(1));
 	await next.click();
 	await page.getByText(en.step.ahead.all).waitFor();
 	await next.click();
@@ -28,7 +30,7 @@ it('a learner who works ahead can continue, and an earlier step shows the cluste
 	await page.getByRole('button', { name: en.step.movedOn.show }).click();
 	await page.getByText(en.step.movedOn.shown).waitFor();
 	await site.picture(page, 'step-as-it-was');
-	expect(await page.locator('#diagram').textContent()).not.toContain('nginx');
+	await expect.poll(() => page.locator('#diagram').textContent()).not.toContain('nginx');
 });
 
 it('one button restores a removed service, and the learner can return to their work', async () => {
@@ -70,8 +72,9 @@ it('the sandbox says why a task has no node, points at the cause, and goes back 
 	await why.click();
 	await expect.poll(() => list.textContent()).toContain("A task of db can't be placed, because wrk1 is drained.");
 	expect(await axe(page)).toEqual([]);
+	const hasPointed = await lookOutFor(page, '#diagram :is(.pointed-ring, [data-pointed])');
 	await list.getByRole('button', { name: diagnosis.show }).click();
-	await page.locator('#diagram :is(.pointed-ring, [data-pointed])').first().waitFor();
+	await hasPointed();
 	await why.click();
 	await list.getByRole('button', { name: diagnosis.goBack }).click();
 	await why.waitFor({ state: 'detached' });

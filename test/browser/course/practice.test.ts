@@ -29,7 +29,8 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 		await page.locator('#home-go-on').waitFor();
 	}
 	async function solve(replicas: number): Promise<void> {
-		await waitForMachines(page);
+		// The last session's terminals stay on the page while the next one starts, and ignore keys. This call waits for the start.
+		await page.evaluate(() => window.swarmlab.hash());
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, `fault power on wrk2; sleep 30; docker service scale web=${replicas}`);
 		await page.evaluate(() => window.swarmlab.speed(100));

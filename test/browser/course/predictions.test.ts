@@ -3,7 +3,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { Learner } from '../lessons/learner.ts';
 import { axe, isFocused, tabTo, useSite } from '../support/site.ts';
 import { PHONE } from '../support/touch.ts';
-import { waitForAnimations, waitForLayout } from '../support/waits.ts';
+import { listenTo, waitForAnimations, waitForLayout } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 const STEP = '#/lesson/deep-dive-managers/leader';
@@ -25,12 +25,13 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	expect(await kept.locator('.guess').textContent()).toContain(said);
 	expect(await kept.locator('.outcome').count()).toBe(0);
 	await tabTo(page, page.locator('#lesson button:has(> .chip)'));
+	const spoken = await listenTo(page, '#spoken');
+	const heard = async (): Promise<string> => (await spoken()).join('\n');
 	await page.keyboard.press('Enter');
-	await expect
-		.poll(() => page.locator('#spoken').textContent())
-		.toContain(en.command.caused(false, 'Cut the power to the leader'));
+	await expect.poll(heard).toContain(en.command.caused(false, 'Cut the power to the leader'));
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await expect.poll(() => kept.locator('.outcome').count()).toBe(1);
+	await page.evaluate(() => window.swarmlab.speed(1));
 	expect(await kept.locator('dt').allTextContents()).toEqual([
 		en.predict.review.happened,
 		en.predict.review.said,
@@ -38,7 +39,7 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	]);
 	expect(await kept.locator('.asked').textContent()).toMatch(/^The leader loses power\. What/);
 	const outcome = await kept.locator('.outcome').textContent();
-	await expect.poll(() => page.locator('#spoken').textContent()).toContain(outcome);
+	await expect.poll(heard).toContain(outcome);
 	// The prediction's result stays above the fault's button, which must keep the focus.
 	expect(await page.locator('.block:has(.kept) ~ .block button:focus > .chip').count()).toBe(1);
 	expect(await axe(page)).toEqual([]);
@@ -66,6 +67,7 @@ it("on a phone, a new question doesn't scroll past a command that comes before i
 	const cards = page.locator('#lesson .command');
 	for (const card of [cards.nth(0), cards.nth(1)]) {
 		await card.locator('> .body').tap();
+		await card.and(page.locator('.ran')).waitFor();
 		await waitForLayout(page);
 	}
 	await page.locator('#lesson .ask').waitFor();

@@ -5,6 +5,7 @@ import { page as t } from '../../../src/languages/en/page.ts';
 import { COURSE, courseLesson } from '../../course/course.ts';
 import { enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
 import { openSteps } from '../support/steps.ts';
+import { waitForPage } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -31,11 +32,14 @@ it("a project asks before it plays a solution, and keeps its variant and the lea
 	await first.waitForURL(/password$/);
 	await run(first, 'touch late.txt; echo *.txt', 'early.txt late.txt');
 	const address = first.url().replace(/\/password$/, '');
+	// The browser only gives a page that's being left a moment to save.
+	await expect.poll(() => first.evaluate(() => Object.values(localStorage).join())).toContain('touch late.txt');
 	await first.goto('about:blank');
 
 	const page = await first.context().newPage();
 	await page.goto(address);
 	await page.waitForURL(/password$/);
+	await waitForPage(page);
 	await run(page, 'echo back: *.txt */', `back: early.txt late.txt ${folder}/`);
 	await page.getByRole('button', { name: t.step.stuck.title }).click();
 	await page.getByRole('menuitem', { name: t.step.again }).click();

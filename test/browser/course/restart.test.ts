@@ -6,15 +6,21 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { stepFiles } from '../../../src/languages/en/step-files.ts';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
+import { trackWorkerCalls } from '../support/worker.ts';
 import { openShortened } from './shortened-lesson.ts';
 
 const site = useSite().withoutMotion();
 
 it('ticks no goal if a step is restarted while the earlier ones are still being played', async () => {
 	const page = await site.open('#/contents');
+	const starts = await trackWorkerCalls(page, 'start');
 	await page.evaluate(() => (location.hash = '#/lesson/first-swarm/back'));
 	await page.getByRole('button', { name: en.step.stuck.title }).click();
 	await page.getByRole('menuitem', { name: en.step.again }).click();
+	// The restart forgets the step's answers. If the click came too late for a second start, it rewinds and shows a notice.
+	const notice = page.getByRole('button', { name: en.step.kept.back });
+	await expect.poll(async () => (await starts.count()) > 1 || (await notice.isVisible())).toBe(true);
+	await starts.settled();
 	await waitForPage(page);
 	await page.getByRole('button', { name: en.predict.skip, exact: true }).click();
 	// This goal is true in the earlier steps, until the power is cut.
@@ -74,7 +80,10 @@ it("keeps the learner's file when they go back, and a copy of it when they resta
 	await bringBack.waitFor({ state: 'detached' });
 	await whenStuck(page, en.step.again);
 	await bringBack.waitFor();
+	// The restart is only saved once the worker has confirmed the copy, and the worker answers in order.
+	await page.evaluate(() => window.swarmlab.recording());
 	await page.reload();
+	await waitForPage(page);
 	await bringBack.click();
 	await bringBack.waitFor({ state: 'detached' });
 	expect(await run(page, 'cat compose.yaml')).toBe(`${file}\n`);

@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { axe, isFocused, useSite } from '../support/site.ts';
-import { waitForLayout, waitForPage } from '../support/waits.ts';
+import { pauseClock, waitForLayout, waitForPage } from '../support/waits.ts';
 import { openShortened } from './shortened-lesson.ts';
 
 const site = useSite().withoutMotion();
@@ -62,6 +62,8 @@ it('a question shrinks once its reason has been read, and keeps its place', asyn
 	await page.evaluate(() => window.swarmlab.speed(10));
 	await page.locator('#lesson article').getByText('Find out by scaling').waitFor();
 	await run(page, 'docker service scale -d web=9');
+	await page.locator('.kept .outcome').waitFor();
+	await page.evaluate(() => window.swarmlab.speed(1));
 	await page.locator('[data-done] .kept .outcome').waitFor();
 	expect((await order()).slice(0, before.length)).toEqual(before);
 	await run(page, 'hostname');
@@ -76,6 +78,7 @@ it("an obstacle leaves the finale's goals and specification in view", async () =
 	await run(page, 'docker swarm leave --force');
 	await page.evaluate(() => window.swarmlab.speed(10));
 	await page.locator('[data-obstacle] button').waitFor();
+	await pauseClock(page);
 	await waitForLayout(page);
 	expect([await page.locator('#goals li:visible').count(), await overflowOf(page)]).toEqual([2, 0]);
 	const view = (await page.locator('#lesson .scroll').boundingBox())!;

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { testing } from '../../../src/languages/en/testing.ts';
 import { axe, useSite } from '../support/site.ts';
+import { lookOutFor } from '../support/waits.ts';
 
 const site = useSite();
 
@@ -14,6 +15,8 @@ it("plays a test's first failure and its success on a copy, without holding the 
 	const [show, goals] = [page.locator('#test-show'), page.locator('#goals')];
 	const button = (name: string) => page.getByRole('button', { name, exact: true });
 	await page.getByText('Nowhere', { exact: true }).click();
+	const hasScaled = await lookOutFor(page, '#test-show', 'web is scaled to 6 replicas');
+	const hasMarkedTrial = await lookOutFor(page, '#goals [data-trial=now]');
 	await page.evaluate(() => window.swarmlab.speed(10));
 	await run(`docker service update -d --replicas 2 ${BOTH} web; sleep 5`);
 	// The replicas start on the workers, but nothing keeps further ones off the manager.
@@ -21,8 +24,9 @@ it("plays a test's first failure and its success on a copy, without holding the 
 		`docker node update --availability pause mgr1; docker service update -d ${BOTH.replaceAll('-add', '-rm')} web; ` +
 			'sleep 1; docker node update --availability active mgr1'
 	);
-	await show.getByText('web is scaled to 6 replicas').first().waitFor();
-	await goals.locator('[data-trial=now]').waitFor();
+	await hasScaled();
+	await page.evaluate(() => window.swarmlab.speed(1));
+	await hasMarkedTrial();
 	await goals.getByText('web had 2 replicas on mgr1').waitFor();
 	const before = await inputs();
 	while (!(await show.getByText(testing.show.failure).isVisible())) await button(testing.show.later).press('Enter');
@@ -44,9 +48,12 @@ it("plays a test's first failure and its success on a copy, without holding the 
 	await goals.locator('[data-trial=failed]').waitFor();
 	expect(await show.count()).toBe(0);
 
+	// The film of a success closes by itself.
+	const hasShown = await lookOutFor(page, '#test-show');
+	await page.evaluate(() => window.swarmlab.speed(10));
 	await run('docker service update -d --constraint-add node.role==worker web');
-	await show.waitFor();
+	await hasShown();
 	await page.locator('.next:not([aria-disabled=true])').click();
+	await page.waitForURL(/\/memory/);
 	await show.waitFor({ state: 'detached' });
-	expect(page.url()).toContain('/memory');
 });

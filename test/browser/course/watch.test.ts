@@ -5,6 +5,7 @@ import { film } from '../../../src/languages/en/film.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { watch as t } from '../../../src/languages/en/watch.ts';
 import { axe, enterTerminal, screen, shows, useSite } from '../support/site.ts';
+import { lookOutFor } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -14,19 +15,35 @@ const stored = (page: Page) => page.evaluate(() => ({ ...localStorage }));
 const ticks = async (page: Page): Promise<unknown> =>
 	(JSON.parse((await stored(page))['swarmlab.progress.first-swarm'] as string) as { done: unknown }).done;
 
+/**
+ * Stops the film as soon as it shows `caption`. The page does that itself, because the film would go on during a round trip.
+ * @param key the key that stops the film. Without one, `window.swarmlab` pauses it.
+ */
+async function stopAt(page: Page, caption: string, key?: string): Promise<void> {
+	await page.evaluate(
+		([text, pressed]) =>
+			new MutationObserver((_, observer) => {
+				if (!document.querySelector('.film')?.textContent.includes(text)) return;
+				observer.disconnect();
+				if (!pressed) return window.swarmlab.pause();
+				document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: pressed, bubbles: true }));
+			}).observe(document, { subtree: true, childList: true, characterData: true }),
+		[caption, key] as const
+	);
+}
+
 it("plays a lesson's film up to its challenge, holds at predictions, and leaves the learner's work alone", async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	await page.evaluate(() => window.swarmlab.run('docker swarm init; touch mine', { node: 'mgr1' }));
 	await page.getByRole('button', { name: /^Next: / }).click();
 	await heading(page).toBe('Add two machines');
+	await stopAt(page, 'wrk1 asked to join the swarm.', 'PageDown');
 	await page.locator('#lesson .stuck').click();
 	await page.getByRole('menuitem', { name: en.step.watch, exact: true }).click();
 	await holdsAt(page, 'film');
 	const before = await stored(page);
 	expect(new URL(page.url()).hash).toBe('#/lesson/first-swarm/_watch.join');
-	await page.getByText('wrk1 asked to join the swarm.').waitFor();
-	await page.keyboard.press('PageDown');
-	await page.waitForSelector('[data-playing=false]');
+	await page.waitForSelector('.film[data-playing=false]');
 	expect(await page.getByRole('button', { name: film.play, exact: true }).count()).toBe(1);
 
 	// The arrow keys go from step to step.
@@ -38,8 +55,9 @@ it("plays a lesson's film up to its challenge, holds at predictions, and leaves 
 	await holdsAt(page, 'question');
 	expect(await axe(page)).toEqual([]);
 	await page.getByLabel(film.speed).selectOption('2');
+	const hasGoneOn = await lookOutFor(page, '.film', 'The leader marked wrk2 Down');
 	await page.getByRole('button', { name: 'Six', exact: true }).click();
-	await page.getByText('The leader marked wrk2 Down').waitFor();
+	await hasGoneOn();
 	await scrubber.press('End');
 	await page.getByRole('button', { name: t.tryChallenge }).waitFor();
 	expect(await axe(page)).toEqual([]);
@@ -64,6 +82,8 @@ it("plays a lesson's film up to its challenge, holds at predictions, and leaves 
 
 	// A new tab has no sessionStorage. It resumes the newer work, and offers the older.
 	await page.evaluate(() => window.swarmlab.run('touch newer', { node: 'mgr1' }));
+	// The browser only gives a page that's being left a moment to save.
+	await expect.poll(async () => Object.values(await stored(page)).join()).toContain('touch newer');
 	await page.goto('about:blank');
 	await page.addInitScript(() => sessionStorage.clear());
 	await page.goto(`${site.origin}/#/lesson/first-swarm`);
@@ -79,10 +99,9 @@ it("window.swarmlab reads the film's cluster, and a command takes over where the
 	const desired = (): Promise<unknown> =>
 		page.evaluate(async () => ((await window.swarmlab.snapshot()) as Snapshot).services['web']?.desired);
 	expect(await desired()).toBe(1);
+	await stopAt(page, 'The emptiest machines go first.');
 	await page.locator('.film .choices').getByRole('button', { name: 'wrk2' }).click();
-	await page.getByText('The emptiest machines go first.').waitFor();
-	await page.evaluate(() => window.swarmlab.pause());
-	await page.waitForSelector('[data-playing=false]');
+	await page.locator('.film[data-playing=false]').getByText('The emptiest machines go first.').waitFor();
 	await page.keyboard.press('PageUp');
 	await page.keyboard.press('PageDown');
 	expect(await desired()).toBe(6);

@@ -262,6 +262,8 @@ export class Learner {
 	/** Returns the running tasks in the Replicas diagram, as a map from task ID to machine. */
 	async running(): Promise<Map<string, string>> {
 		await this.look('replicas');
+		// A diagram is only drawn some frames after its tab was selected.
+		await this.page.waitForSelector('.focus [data-mark^="node "]');
 		return new Map(
 			await this.page
 				.locator('.focus [data-task][data-state=running]')
