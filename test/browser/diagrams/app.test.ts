@@ -16,7 +16,7 @@ it('opens the App diagram by shortcut, shows where requests fail, collapses a st
 		expect.stringContaining('db_password_v2')
 	]);
 	await app.locator('.dot.reply').first().waitFor();
-	expect(await labelFaults(page)).toEqual([]);
+	await expect.poll(() => labelFaults(page)).toEqual([]);
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'app');
 
@@ -35,7 +35,9 @@ it('opens the App diagram by shortcut, shows where requests fail, collapses a st
 
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	expect(await page.locator('.focus .text-view').textContent()).toContain('From shop_blog to shop_db: Login refused');
+	await expect
+		.poll(() => page.locator('.focus .text-view').textContent())
+		.toContain('From shop_blog to shop_db: Login refused');
 });
 
 it('the App and Ingress diagrams keep counting while all requests succeed', async () => {

@@ -165,17 +165,15 @@ it("a machine's menu breaks disks, clocks, ports and registries, and the fault l
 	for (const name of [t.others, t.more, t.port['7946']]) await page.getByRole('menuitem', { name }).click();
 	await choose(page, 'wrk1', t.others, t.more, t.registrySlow);
 	await choose(page, 'mgr1', t.others, t.links, 'mgr3', t.loss(80));
-	expect(await faults(page)).toEqual([
-		'fill disk wrk1',
-		'clock wrk1 -2h',
-		'block wrk1 7946',
-		'registry slow',
-		'drop mgr1-mgr3 80%'
-	]);
+	await expect
+		.poll(() => faults(page))
+		.toEqual(['fill disk wrk1', 'clock wrk1 -2h', 'block wrk1 7946', 'registry slow', 'drop mgr1-mgr3 80%']);
 	await expect.poll(() => broken(page).textContent()).toBe('5');
+	await page.getByRole('menu').waitFor({ state: 'detached' });
 
 	// The menu lists each fault's repair above the remaining faults.
 	await page.locator('.focus [data-machine=wrk1]').first().click();
+	await page.getByRole('menu').waitFor();
 	const rows = await page.getByRole('menuitem').allTextContents();
 	const at = (text: string): number => rows.findIndex((row) => row.includes(text));
 	expect(at(t.undo.disk)).toBeGreaterThan(0);
@@ -183,6 +181,8 @@ it("a machine's menu breaks disks, clocks, ports and registries, and the fault l
 	await site.picture(page, 'breaking-menu');
 	await page.getByRole('menuitem', { name: t.undo.disk }).click();
 	await expect.poll(() => broken(page).textContent()).toBe('4');
+	// Shortcuts are ignored until the menu has closed, which it does once the simulation has confirmed the repair.
+	await page.getByRole('menu').waitFor({ state: 'detached' });
 
 	// The fault list has a shortcut, and also appears in the text version.
 	await page.focus('#diagram');

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { inTerminal, isFocused, screen, startSandbox, useSite } from '../support/site.ts';
 import { PHONE, showPane } from '../support/touch.ts';
-import { waitForPanes, waitForPage } from '../support/waits.ts';
+import { lookOutFor, waitForLayout, waitForPage, waitForPanes } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../support/tiers.ts';
 
@@ -37,9 +37,11 @@ it('hovering over a name in the text or in a terminal highlights its mark', asyn
 	await expect.poll(() => screen(page, 'mgr1')).toMatch(/web\.3.*\n[^]*\$$/);
 	const row = page.locator('.xterm-rows > div').filter({ hasText: /^[a-z0-9]{12} +web\.2/ });
 	const [id] = (await row.textContent())!.split(' ');
+	await waitForLayout(page);
 	const place = (await row.boundingBox())!;
+	const hasExplained = await lookOutFor(page, '.explanation strong', 'web.2 is running on ');
 	await page.mouse.move(place.x + 20, place.y + 8);
-	await expect.poll(() => page.locator('.explanation strong').textContent()).toMatch(/^web\.2 is running on /);
+	await hasExplained();
 	await expect.poll(() => rings(page)).toHaveLength(1);
 	expect((await rings(page))[0]).toMatch(new RegExp(`^task ${id}`));
 	await expect
@@ -83,6 +85,8 @@ describe('terminals', () => {
 		await menu.click();
 		await split.click();
 		await expect.poll(() => page.locator('#terminal .column').count()).toBe(3);
+		// The new terminal takes the focus, which would close the menu.
+		await inTerminal(page);
 		await menu.click();
 		expect(await split.isDisabled()).toBe(true);
 		await page.locator('#terminal .column .xterm').first().click();
@@ -92,6 +96,7 @@ describe('terminals', () => {
 
 		await page.focus('#diagram');
 		const height = () => page.locator('#diagram').evaluate((element) => element.clientHeight);
+		await waitForLayout(page);
 		const before = await height();
 		await page.keyboard.press('Alt+z');
 		await expect.poll(height).toBeGreaterThan(before + 200);
@@ -133,6 +138,7 @@ it.each(byTier([360], [360, 390]))(
 
 		await page.setViewportSize({ width: 844, height: width });
 		await page.waitForSelector('.narrow.landscape');
+		await waitForLayout(page);
 		const lesson = (await page.locator('#lesson').boundingBox())!;
 		expect(lesson.x + lesson.width).toBeLessThanOrEqual((await page.locator('#diagram').boundingBox())!.x);
 		await showPane(page, 'terminal');
@@ -148,13 +154,13 @@ describe('the lesson', () => {
 		await word.focus();
 		await page.keyboard.press('Enter');
 		const popover = page.getByRole('dialog', { name: 'manager' });
-		expect(await popover.textContent()).toMatch(/decides where to run it.*: 管理节点/s);
+		await expect.poll(() => popover.textContent()).toMatch(/decides where to run it.*: 管理节点/s);
 		await page.keyboard.press('Escape');
 		expect(await popover.count()).toBe(0);
 		expect(await isFocused(word)).toBe(true);
 		await word.click();
 		await popover.getByRole('button', { name: en.term.all }).click();
-		expect(await page.locator('dialog[open] dt').count()).toBe(16);
+		await expect.poll(() => page.locator('dialog[open] dt').count()).toBe(16);
 	});
 
 	it('highlights the mark that the text points to for four seconds', async () => {
@@ -206,15 +212,16 @@ describe('the lesson', () => {
 		await page.evaluate(() => window.swarmlab.speed(10));
 		await page.evaluate(() => window.swarmlab.type('docker service scale whoami=5\r', { node: 'pi6' }));
 		await expect.poll(() => screen(page, 'pi6')).toMatch(/whoami scaled to 5\n.*\$$/);
+		await page.evaluate(() => window.swarmlab.speed(1));
 		await page.emulateMedia({ media: 'print' });
 		await page.waitForSelector('.paper');
 		const step = page.locator('.paper section', { hasText: 'Run five containers' }).first();
 		await expect.poll(() => step.locator('.command samp').allTextContents()).toEqual(['whoami scaled to 5']);
 		// There's one diagram for each played step that has tasks or nodes, and none for later steps.
 		const figures = page.locator('.paper section figure:has(svg)');
-		expect(await step.locator('figure svg [data-task]').count()).toBeGreaterThanOrEqual(5);
+		await expect.poll(() => step.locator('figure svg [data-task]').count()).toBeGreaterThanOrEqual(5);
 		expect(await step.locator('figcaption').textContent()).toMatch(/whoami/);
-		expect(await figures.count()).toBeGreaterThan(3);
+		await expect.poll(() => figures.count()).toBeGreaterThan(3);
 		expect(await figures.count()).toBeLessThan(15);
 		const wide = await page.evaluate(() => [
 			document.querySelector('.paper')!.scrollWidth,

@@ -6,7 +6,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { breaking as zh } from '../../../src/languages/zh-CN/cluster/breaking.ts';
 import { isFocused, startSandbox, useSite } from '../support/site.ts';
 import { PHONE, showPane } from '../support/touch.ts';
-import { waitForAnimations, waitVirtual } from '../support/waits.ts';
+import { pauseClock, waitForAnimations, waitForLayout, waitVirtual } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -98,6 +98,8 @@ describe('with the keyboard alone', () => {
 			}
 			await expect.poll(async () => (await faults(page)).at(-1)).toBe(fault);
 			await expect.poll(() => broken(page).textContent(), { message: fault }).toBe('1');
+			// Shortcuts are ignored until the menu or dialog has closed, which it does once the simulation has confirmed the fault.
+			await page.locator('[role=menu], dialog[open]').waitFor({ state: 'detached' });
 			await page.focus('#diagram');
 			await page.keyboard.press('Alt+b');
 			const repair = page.getByRole('dialog', { name: t.broken }).getByRole('button', { name: t.repair }).first();
@@ -130,8 +132,11 @@ describe('with the keyboard alone', () => {
 		await expect
 			.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1')))
 			.toMatch(/docker service logs[^]*web\.1\.\w+@/);
+		// Pause, or the killed task would be replaced while its menu is being opened again.
+		await pauseClock(page);
 		await chooseByKeys(page, running, ['ArrowRight'], [t.breakIt, en.fault.killTask]);
 		await expect.poll(() => faults(page)).toEqual(['kill task web.1']);
+		await page.getByRole('menu').waitFor({ state: 'detached' });
 		await running.click();
 		await page.waitForSelector('[role=menuitem]:focus');
 		await page.keyboard.press('z');
@@ -154,13 +159,20 @@ it('with a finger, a failed request leads to its cause, a waiting task to its er
 	await showPane(page, 'diagram');
 	// Later events (the task starting, requests failing) must not replace this explanation.
 	await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
+	// Pause, because the requests' marks move, and a tap only presses what it began on.
+	await pauseClock(page);
+	await waitForLayout(page);
 	await page.locator('.focus [data-mark^=visit]').last().tap();
 	await expect.poll(() => page.getByRole('menuitem').first().textContent()).toContain('docker service update');
 	await page.getByRole('menuitem', { name: 'left its data' }).waitFor();
 	await page.keyboard.press('Escape');
 
+	await page.evaluate(() => window.swarmlab.play());
 	await run('docker service create -d --name stuck --constraint node.labels.db==yes nginx');
-	await page.locator('.focus [data-task][data-state=pending]').tap();
+	const pending = page.locator('.focus [data-task][data-state=pending]');
+	await pending.waitFor();
+	await waitForLayout(page);
+	await pending.tap();
 	await page.getByRole('menuitem', { name: t.look.rows.error }).tap();
 	await expect.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1'))).toContain('no suitable node');
 

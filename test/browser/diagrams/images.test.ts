@@ -22,5 +22,5 @@ test('a pushed image has the same digest on its node and in the registry', async
 	expect(await page.locator('.focus [data-mark^=container]').getAttribute('aria-label')).toBe(
 		'mine on mgr1, plain container'
 	);
-	expect(await labelFaults(page)).toEqual([]);
+	await expect.poll(() => labelFaults(page)).toEqual([]);
 });

@@ -5,8 +5,9 @@ import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts
 import { labelFaults } from '../support/readable.ts';
 import { useSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
-import { pauseClock, waitVirtual } from '../support/waits.ts';
+import { pauseClock, waitForAnimations, waitVirtual } from '../support/waits.ts';
 import { chooseDiagram, chooseLanguage } from '../support/workspace.ts';
+import { stepUntil } from './step-until.ts';
 
 const site = useSite();
 const words = CLUSTER_TEXTS.en.messages;
@@ -27,17 +28,17 @@ async function open(options: BrowserContextOptions = {}): Promise<Page> {
 it('shows an election, an arrow for each message, and the same as text', async () => {
 	const page = await open();
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/^mgr1 sent mgr2 a heartbeat\. It took/));
+	await pauseClock(page);
 	// Hide the other kinds of messages, which would push the votes out of view within a second.
 	for (const name of [words.topics.entries, words.topics.heartbeats, words.topics.requests])
 		await page.getByRole('button', { name, exact: true }).click();
-	await page.evaluate(() => window.swarmlab.speed(5));
 	await fault(page, 'power off mgr1');
 	const vote = /^mgr\d gave mgr\d its vote in term \d+\. It took/;
-	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(vote));
-	await pauseClock(page);
+	await stepUntil(page, async () => (await labels(page)).some((label) => vote.test(label)));
 
 	// Hide the responses, which leaves only vote requests. The requests to mgr1 end in a cross.
 	await page.getByRole('button', { name: words.answers, exact: true }).click();
+	await waitForAnimations(page);
 	const requests = await labels(page);
 	expect(requests.filter((label) => !/ asked mgr\d for its vote in term/.test(label))).toEqual([]);
 	const lost = page.locator(`${ARROWS}[data-fate=lost]`);
@@ -63,9 +64,10 @@ it('shows an election, an arrow for each message, and the same as text', async (
 
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	const rows = await page.locator('.focus .text-view tbody tr').allInnerTexts();
-	expect(rows).toHaveLength(requests.length);
-	for (const row of rows) expect(row).toMatch(/^00:\d\d\.\d{3}\s+mgr\d\s+mgr\d\s+vote request\s+(arrived|lost)/);
+	const rows = page.locator('.focus .text-view tbody tr');
+	await expect.poll(() => rows.count()).toBe(requests.length);
+	for (const row of await rows.allInnerTexts())
+		expect(row).toMatch(/^00:\d\d\.\d{3}\s+mgr\d\s+mgr\d\s+vote request\s+(arrived|lost)/);
 	await site.picture(page, 'messages-text');
 });
 
@@ -75,6 +77,7 @@ it('shows what a split network loses, zooms with buttons, keys and the wheel, an
 	const cut = /^mgr1 sent mgr3 a heartbeat\. It got lost because the network is split between the two\.$/;
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(cut));
 	await pauseClock(page);
+	await waitForAnimations(page);
 	await site.picture(page, 'messages-partition');
 
 	// Follow the latest arrow that has a slant. Latencies are rounded to whole ms, so one in seven arrows is level.

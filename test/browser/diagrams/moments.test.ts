@@ -1,23 +1,22 @@
 import { expect, it } from 'vitest';
 import { moments as t } from '../../../src/languages/en/cluster/moments.ts';
-import { axe, enterTerminal, isFocused, shows, startSandbox, tabTo, useSite } from '../support/site.ts';
+import { axe, enterTerminal, isFocused, prompted, shows, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { pauseClock } from '../support/waits.ts';
+import { stepUntil } from './step-until.ts';
 
 const site = useSite().withoutMotion();
 
 it('steps through an election by keyboard, and leaves the cluster and the terminal as they are', async () => {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 0);
-	await page.evaluate(async () => {
-		window.swarmlab.speed(25);
-		await window.swarmlab.fault('power off mgr1');
-	});
+	await enterTerminal(page, 'mgr2');
+	await prompted(page, 'mgr2');
+	await pauseClock(page);
+	await page.evaluate(() => window.swarmlab.fault('power off mgr1'));
 	const line = page.locator('#explanation');
 	const sentence = (): Promise<string | null> => line.locator('.sentence').textContent();
-	await expect.poll(sentence).toMatch(/mgr[23] became leader/);
-	await page.evaluate(() => window.swarmlab.speed(1));
-	await enterTerminal(page, 'mgr2');
-	await pauseClock(page);
+	// Half a minute after the election, the new leader marks mgr1 Down, which is another story.
+	await stepUntil(page, async () => /mgr[23] became leader/.test((await sentence())!));
 	const state = () => page.evaluate(async () => [await window.swarmlab.hash(), window.swarmlab.screen('mgr2')]);
 	const before = await state();
 
@@ -50,7 +49,7 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	await shows(page, 'mgr2', /echo still here$/);
 	await expect.poll(sentence).toMatch(/became leader/);
 	// The election stays in the picture, with its result.
-	expect(await page.locator('.focus [data-bubble] text').last().textContent()).toMatch(/^2 votes.*leader$/);
+	await expect.poll(() => page.locator('.focus [data-bubble] text').last().textContent()).toMatch(/^2 votes.*leader$/);
 	await page.evaluate(() => window.swarmlab.play());
 	expect((await page.evaluate(() => window.swarmlab.run('docker node ls', { node: 'mgr2' }))).code).toBe(0);
 });

@@ -17,8 +17,8 @@ it('opens the Networks diagram by shortcut, with arrow key navigation and a text
 	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-mark'))).toMatch(/^(service|task) /);
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	const text = await page.locator('.focus .text-view').textContent();
-	for (const address of addresses) expect(text).toContain(address);
+	const text = () => page.locator('.focus .text-view').textContent();
+	for (const address of addresses) await expect.poll(text).toContain(address);
 	await site.picture(page, 'networks-text');
 	await page.keyboard.press('Alt+x');
 	await site.picture(page, 'networks');
@@ -36,6 +36,7 @@ it('explains why a quiz answer is right or wrong, and saves the answer', async (
 	// The quiz only appears after the step's commands have run.
 	expect(await quiz.count()).toBe(0);
 	await run('docker exec $(docker ps -q -f name=util) nslookup stranger', 'docker1');
+	await page.evaluate(() => window.swarmlab.speed(1));
 	await quiz.locator('button', { hasText: 'Every service' }).click();
 	await expect.poll(() => quiz.locator('[aria-live]').textContent()).toContain('Not quite.');
 	// The answers are shuffled, so look up the right one's number.

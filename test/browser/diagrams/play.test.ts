@@ -10,7 +10,7 @@ import { share } from '../../../src/languages/en/share.ts';
 import { web } from '../../../src/languages/en/web.ts';
 import { axe, prompted, shows, startSandbox, useSite } from '../support/site.ts';
 import { centre, PHONE, slowTap, TABLET } from '../support/touch.ts';
-import { pauseClock, waitForMachines } from '../support/waits.ts';
+import { lookOutFor, pauseClock, waitForLayout, waitForMachines } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 const control = (page: Page, key: string): Locator => page.locator(`[data-control="${key}"]`);
@@ -33,6 +33,8 @@ it('types what the controls show, and the link replays to the same trace', async
 	await press('scale web 1', 'mgr1', 'docker service scale -d web=3');
 	await page.locator('[role=tab][data-name=ingress]').click();
 	await page.locator('.stop.tasks').nth(2).waitFor();
+	await page.evaluate(() => window.swarmlab.speed(1));
+	await waitForLayout(page);
 	const before = await control(page, 'port wrk1 8080').getAttribute('transform');
 	await press('port wrk1 8080', 'mgr1', 'curl -m 3 wrk1:8080');
 	await page.locator('[data-next]').waitFor({ state: 'attached' });
@@ -70,9 +72,11 @@ it('on a phone, takes a prediction in the rows, and shows a command before a sec
 	await control(page, 'scale web 1').tap();
 	expect(await page.getByRole('tooltip').textContent()).toMatch(/Tap again.*scale -d web=2/s);
 	expect(await page.locator('[data-slot]').count()).toBe(1);
+	// Each of the three machines gets a reason, which soon makes way for the goal.
+	const hasReasons = await lookOutFor(page, '[data-mark^=reason] ~ [data-mark^=reason] ~ [data-mark^=reason]');
 	await control(page, 'scale web 1').tap();
-	await expect.poll(() => page.locator('[data-mark^=reason]').count()).toBe(3);
-	expect(await page.locator('#lesson .kept').textContent()).toContain('each of them counts as right');
+	await hasReasons();
+	await expect.poll(() => page.locator('#lesson .kept').textContent()).toContain('each of them counts as right');
 	expect(await axe(page)).toEqual([]);
 });
 
@@ -101,10 +105,11 @@ it("the start page's rows stay in place when the swarm goes live, and when its t
 	await page.locator('.demo .still').first().waitFor({ state: 'detached' });
 	await expect.poll(tops).toHaveLength(4);
 	const before = await tops();
+	const hasSaid = await lookOutFor(page, '.toy', 'is off');
 	await slowTap(page, await centre(sheets.last()));
 	await page.getByRole('button', { name: /^Turn \w+ back on/ }).waitFor();
 	expect(await tops()).toEqual(before);
-	await page.getByText(/is off/).waitFor();
+	await hasSaid();
 	// The swarm takes about 15 seconds to replace the tasks, and has no control for its speed.
 	await Promise.all(
 		page.workers().map((worker) =>
@@ -138,10 +143,9 @@ it.each([
 	const page = await site.open(`embed.html?lesson=first-swarm&step=lose&loading=eager${options}`);
 	await waitForMachines(page);
 	await page.locator('[data-menu][data-service=web]').waitFor();
-	const keys = await page
-		.locator('[data-control]')
-		.evaluateAll((all) => all.map((one) => one.getAttribute('data-control')!));
-	expect([...new Set(keys.map((key) => key.split(' ')[0]))].sort()).toEqual(kinds);
+	const keys = (): Promise<string[]> =>
+		page.locator('[data-control]').evaluateAll((all) => all.map((one) => one.getAttribute('data-control')!));
+	await expect.poll(async () => [...new Set((await keys()).map((key) => key.split(' ')[0]))].sort()).toEqual(kinds);
 });
 
 it('the start page only starts a swarm when a machine is touched, and lets the visitor pull plugs by mouse and keyboard', async () => {
@@ -152,8 +156,9 @@ it('the start page only starts a swarm when a machine is touched, and lets the v
 		page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/Toy-')));
 	expect(await isToyLoaded()).toBe(false);
 	const { x, y } = (await row.boundingBox())!;
+	const hasSaid = await lookOutFor(page, '.demo', demo.toy.unnoticed('mgr2'));
 	await page.mouse.click(x + 60, y + 10);
-	await page.getByText(demo.toy.unnoticed('mgr2')).waitFor();
+	await hasSaid();
 	expect(await isToyLoaded()).toBe(true);
 	await page.getByRole('button', { name: 'Turn mgr2 back on' }).click();
 	await page.getByRole('button', { name: 'Cut the power to mgr2' }).waitFor();

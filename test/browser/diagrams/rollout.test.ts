@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { labelFaults } from '../support/readable.ts';
 import { axe, useSite } from '../support/site.ts';
+import { pauseClock, waitForAnimations } from '../support/waits.ts';
 
 const site = useSite();
 
@@ -11,8 +12,9 @@ it('opens the Rollout diagram by shortcut, and jumps back to moments of an updat
 	await page.evaluate(() => window.swarmlab.speed(10));
 	const picture = page.locator('.focus .rollout');
 	await expect.poll(() => picture.textContent()).toMatch(/shop_web: Update completed[^]*no later changes/);
+	await pauseClock(page);
 	expect(await picture.textContent()).toContain("wasn't listening on port 80");
-	await page.evaluate(() => window.swarmlab.pause());
+	await waitForAnimations(page);
 	expect(await labelFaults(page)).toEqual([]);
 	expect(await axe(page)).toEqual([]);
 
@@ -20,6 +22,7 @@ it('opens the Rollout diagram by shortcut, and jumps back to moments of an updat
 	await expect.poll(() => picture.textContent()).toContain('shop_web: Updating');
 	await page.locator('button[title$="(End)"]').click();
 	await expect.poll(() => picture.textContent()).toContain('no later changes');
+	await page.waitForSelector('button[title$="(End)"]', { state: 'detached' });
 	await picture.locator('svg').focus();
 	await page.keyboard.press('ArrowDown');
 	await page.keyboard.press('Enter');
