@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, enterTerminal, inTerminal, prompted, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 import { PHONE, showPane } from '../support/touch.ts';
-import { listenTo, waitForLayout } from '../support/waits.ts';
+import { listenTo, lookOutFor, waitForLayout } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../support/tiers.ts';
 
@@ -58,7 +58,7 @@ describe('on a phone', () => {
 		await card.tap();
 		await expect.poll(() => goal.textContent()).toContain(en.goals.stepDone);
 		await page.evaluate(() => window.swarmlab.speed(1));
-		expect(await page.locator('.command .result').textContent()).toContain('converged');
+		await expect.poll(() => page.locator('.command .result').textContent()).toContain('converged');
 		// The question's answer appears above the card and the output below it, and neither pushes the other out of view.
 		const hidden = (): Promise<string[]> =>
 			page.locator('#lesson :is(.outcome, .why, .command .body, .command .output)').evaluateAll((all) => {
@@ -107,6 +107,8 @@ describe('without a mouse', () => {
 		expect(await heard()).toMatch(
 			/^mgr1: Swarm initialized.* SWMTKN-1-\w{4}… .*instructions\.\s(mgr1 created a new swarm[^.]*\.\s)?Goal reached[^]*Step complete/m
 		);
+		// Wait for the news, which could otherwise begin the paragraph of the next result.
+		await expect.poll(heard).toContain('mgr1 created a new swarm');
 		await typeLine(page, 'docker node ls');
 		await expect.poll(heard).toMatch(/^mgr1: ID, HOSTNAME, .* mgr1, Ready, Active, Leader/m);
 		await typeLine(page, 'sleep 1; seq 40');
@@ -118,7 +120,6 @@ describe('without a mouse', () => {
 		await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });
 		for (const once of ['Swarm initialized', 'HOSTNAME', en.goals.stepDone])
 			expect((await heard()).split(once), once).toHaveLength(2);
-		await expect.poll(heard).toContain('mgr1 created a new swarm');
 		await page.keyboard.press('Alt+PageDown');
 		await page.locator('#lesson h1:focus', { hasText: 'Add two machines' }).waitFor();
 		for (const [key, focused] of [
@@ -162,8 +163,9 @@ describe('without a mouse', () => {
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'echo one; echo two; echo three');
 		await prompted(page, 'pi6');
+		const hasSpoken = await lookOutFor(page, '#spoken', 'three');
 		await page.keyboard.press('Shift+ArrowUp');
-		await expect.poll(() => page.locator('#spoken').textContent()).toContain('three');
+		await hasSpoken();
 		await page.waitForSelector('.xterm-selection div');
 		const style = (selector: string, name: 'outlineStyle' | 'backgroundColor') =>
 			page
@@ -199,6 +201,7 @@ describe('without a mouse', () => {
 		await shows(page, 'pi6', /\$ over\nhttp$/);
 
 		await page.keyboard.press('Control+C');
+		await prompted(page, 'pi6');
 		await typeLine(page, 'clear; seq 5');
 		await shows(page, 'pi6', /^5\nroot@pi6 \$$/m);
 		// Dispatch all keys in one task, like a busy browser that handles queued keys before any other work.

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, it } from 'vitest';
 import { launchBrowser } from '../../support/install/browser.ts';
 import { serveSite } from '../support/site.ts';
-import { throttled } from '../support/waits.ts';
+import { throttled, WAIT_TIMEOUT_MS } from '../support/waits.ts';
 
 const site = serveSite();
 
@@ -27,6 +27,7 @@ it('is restored from the back/forward cache with its cluster', async () => {
 	);
 	try {
 		const page = await browser.newPage();
+		page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 		await page.goto(`http://127.0.0.1:${(usual.address() as AddressInfo).port}/${HASH}`);
 		await page.waitForSelector('#terminal .xterm-rows');
 		await page.evaluate(async () => {

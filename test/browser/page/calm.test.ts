@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { useSite } from '../support/site.ts';
 import { PHONE, showPane } from '../support/touch.ts';
-import { waitForPage } from '../support/waits.ts';
+import { waitForLayout, waitForPage } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
@@ -16,6 +16,7 @@ const height = async (page: Page, selector: string): Promise<number> =>
 it('keeps enough terminal rows, opens optional panels on request, and always offers a return to normal playback', async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	expect(await page.locator('#time').count()).toBe(0);
+	await waitForLayout(page);
 	const terminal = await page.locator('#terminal').boundingBox();
 	expect(await height(page, '#diagram .place')).toBeGreaterThan(300);
 	expect(await page.locator('header').innerText()).not.toContain('seed');
@@ -38,6 +39,7 @@ it('keeps enough terminal rows, opens optional panels on request, and always off
 	await page.keyboard.press('Alt+m');
 	await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('time');
 	await openExtra(page, 'log');
+	await waitForLayout(page);
 	expect(await page.locator('#terminal').boundingBox()).toEqual(terminal);
 	// Store pane sizes as earlier versions did, with a terminal height that the user may never have chosen.
 	await page.evaluate(() => localStorage.setItem('swarmlab.sizes.desk', '{"lesson":420,"terminal":294,"peeks":244}'));

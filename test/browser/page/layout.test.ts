@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { seenBy } from '../../../src/languages/en/cluster/seen-by.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { pauseClock, waitForAnimations, waitForPage } from '../support/waits.ts';
+import { lookOutFor, pauseClock, waitForAnimations, waitForLayout, waitForPage } from '../support/waits.ts';
 import { axe, enterTerminal, inTerminal, isFocused, screen, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
 import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/workspace.ts';
@@ -21,6 +21,7 @@ async function overflowsAtAnyWidth(page: Page): Promise<string[]> {
 	const found: string[] = [];
 	for (const width of [320, 390, 640, 800, 1024, 1200, 1700, 1440]) {
 		await page.setViewportSize({ width, height: 800 });
+		await waitForLayout(page);
 		await waitForAnimations(page);
 		if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width) found.push(`${width} px: the page`);
 		for (const element of await sticksOut(page)) found.push(`${width} px: ${element}`);
@@ -225,7 +226,6 @@ describe('without a mouse', () => {
 		await page.evaluate((node) => window.swarmlab.type('\x15\t\t', { node }), machine);
 		await expect.poll(() => screen(page, machine)).toContain('(y or n)');
 		await card.press('Enter');
-		await card.press('Enter');
 		await card.locator('.check').waitFor();
 		await page.keyboard.type('docker network ls\n');
 		await expect.poll(() => screen(page, machine)).toContain('NETWORK ID');
@@ -250,8 +250,9 @@ describe('without a mouse', () => {
 		expect(await lesson.locator('.why').count()).toBe(0);
 
 		// The shortcut for Next doesn't skip an unfinished step.
+		const hasRefused = await lookOutFor(page, '#lesson .why', en.step.notOver);
 		await withOption('‘', 'BracketRight');
-		await expect.poll(() => lesson.locator('.why').textContent()).toBe(en.step.notOver);
+		await hasRefused();
 	});
 
 	it('a diagram is a single tab stop with arrow keys, and keeps the focus when the focused mark is removed', async () => {
@@ -272,6 +273,7 @@ describe('without a mouse', () => {
 		await page.evaluate(() => window.swarmlab.speed(10));
 		const run = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
 		await run('docker service create -q --name web --replicas 2 nginx');
+		await page.evaluate(() => window.swarmlab.speed(1));
 		const task = page.locator('.focus [data-task]').first();
 		await task.evaluate((mark: SVGElement) => {
 			mark.tabIndex = -1;

@@ -4,7 +4,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { isFocused, startSandbox, useSite } from '../support/site.ts';
-import { waitForPanes } from '../support/waits.ts';
+import { waitForLayout, waitForPanes } from '../support/waits.ts';
 import { chooseLanguage, fromMenu } from '../support/workspace.ts';
 import { BUGS, faultySite } from '../support/faulty-site.ts';
 
@@ -63,6 +63,7 @@ describe('the page', () => {
 		const edge = page.locator('[role=separator][aria-orientation=horizontal]');
 		const rows = () => page.locator('.xterm-rows > div').count();
 		await page.waitForSelector('.xterm-rows > div');
+		await waitForLayout(page);
 		const before = await rows();
 		const height = Number(await edge.getAttribute('aria-valuenow'));
 		await edge.focus();

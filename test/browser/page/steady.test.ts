@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
-import { pauseClock } from '../support/waits.ts';
+import { pauseClock, waitForLayout } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
@@ -34,6 +34,7 @@ it("typing goes to the terminal after a click on a time button, a paused command
 	await showPane(page, 'diagram');
 	await openExtra(page, 'timeline');
 	const undo = page.getByRole('button', { name: en.timeMachine.undo });
+	await waitForLayout(page);
 	const place = await undo.boundingBox();
 	await undo.click();
 	await page.locator('.redo').waitFor();

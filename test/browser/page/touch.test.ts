@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
 import { screen, startSandbox, useSite } from '../support/site.ts';
 import { centre, dragFinger, PHONE, TABLET } from '../support/touch.ts';
-import { pauseClock, waitVirtual } from '../support/waits.ts';
+import { pauseClock, waitForFrames, waitForLayout, waitVirtual } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 import { byTier } from '../../support/tiers.ts';
 
@@ -28,6 +28,7 @@ async function busySandbox(page: Page): Promise<void> {
 	await page.evaluate(() => window.swarmlab.fault('power off wrk1'));
 	await waitVirtual(page, 2000);
 	await page.evaluate(() => window.swarmlab.speed(1));
+	await waitForLayout(page);
 }
 
 const DEVICES = Object.entries({ phone: PHONE, ...byTier({}, { tablet: TABLET }) });
@@ -71,6 +72,7 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 		await busySandbox(page);
 		// Pause, so that the timeline's marks stop moving.
 		await pauseClock(page);
+		await waitForFrames(page);
 		for (const [mark, text] of [
 			['power off', /wrk1/],
 			['service create', /service create/]
