@@ -117,9 +117,12 @@ class Finger {
 		const field = page.locator('.line textarea');
 		for (let line = ''; line.trim() !== wanted.trim();) {
 			const chips = page.locator(`.chips[data-line="${line}"] button`);
-			const find = async (): Promise<number> => chipFor(await chips.allTextContents(), line, wanted);
-			await expect.poll(find, { message: `a chip after "${line}"` }).toBeGreaterThanOrEqual(0);
-			await this.tap(chips.nth(await find()));
+			let label: string | undefined;
+			const find = async (): Promise<string | undefined> =>
+				(label = chipFor(await chips.allTextContents(), line, wanted));
+			await expect.poll(find, { message: `a chip after "${line}"` }).toBeDefined();
+			// Find the chip by its label, because the row changes with the cluster.
+			await this.tap(chips.filter({ has: page.getByText(label!, { exact: true }) }).first());
 			await expect.poll(() => field.inputValue()).not.toBe(line);
 			line = await field.inputValue();
 		}
@@ -129,16 +132,16 @@ class Finger {
 	}
 }
 
-/** Returns the index of the longest label that continues `line` towards `wanted`, or -1. */
-function chipFor(labels: readonly string[], line: string, wanted: string): number {
-	if (wanted[line.length] === ' ') return labels.indexOf(t.space);
+/** Returns the longest label that continues `line` towards `wanted`. */
+function chipFor(labels: readonly string[], line: string, wanted: string): string | undefined {
+	if (wanted[line.length] === ' ') return labels.find((label) => label === t.space);
 	const begun = /[^ =,:/]*$/.exec(line)![0];
 	const rest = begun + wanted.slice(line.length);
 	const isDigit = (label: string): boolean => label.length === begun.length + 1 && /\d$/.test(label);
 	const fitting = labels.filter(
 		(label) => rest.startsWith(label) && (rest[label.length] === ' ' || /[=,:/]$/.test(label) || isDigit(label))
 	);
-	return labels.indexOf(fitting.sort((a, b) => b.length - a.length)[0]!);
+	return fitting.sort((a, b) => b.length - a.length)[0];
 }
 
 /** Runs in the page. Returns a swipe of at most the scrolling area's size, or undefined if the target is in view. */

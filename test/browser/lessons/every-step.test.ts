@@ -9,7 +9,7 @@ import type { Language } from '../../../src/core/locale/languages.ts';
 import { labelsIn } from '../support/readable.ts';
 import { beside, serveSite } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
-import { waitForPanes } from '../support/waits.ts';
+import { waitForLayout, waitForPanes } from '../support/waits.ts';
 import { chooseDiagram, chooseLanguage } from '../support/workspace.ts';
 import { byTier, SAMPLES } from '../../support/tiers.ts';
 import { isChosen } from '../../course/chosen.ts';
@@ -67,6 +67,7 @@ async function visit(lesson: Lesson, context: TestContext): Promise<void> {
 		await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: screen === PHONE });
 		await page.setViewportSize(screen);
 		await page.waitForSelector('[data-front]', { state: screen === PHONE ? 'attached' : 'detached' });
+		await waitForLayout(page);
 		const diagrams = new Set([diagramBefore, step.view ?? lesson.view[0]].filter((name) => name !== undefined));
 		for (const fault of await faultsOf(page, step, screen, [...diagrams]))
 			faults.push(`${step.id}, ${screen.width} px, ${language}: ${fault}`);

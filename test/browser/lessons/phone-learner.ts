@@ -2,17 +2,18 @@ import type { Locator } from 'playwright';
 import { keysOf } from '../../../src/core/shell/terminal/keys.ts';
 import { picture } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
-import { pauseClock, waitForAnimations } from '../support/waits.ts';
+import { pauseClock, WAIT_TIMEOUT_MS, waitForAnimations } from '../support/waits.ts';
 import { Learner } from './learner.ts';
 
-/** The maximum number of attempts per check, because the page may need a few frames to update. */
-const LOOKS = 20;
+/** How long a check may take after an earlier one has failed, in ms. The test then only runs on to list the other faults. */
+const AFTER_FAILURE_MS = 2000;
 
 /** A learner on a phone, who checks after each command that its result and the next action are visible without scrolling. */
 export class PhoneLearner extends Learner {
 	/** Descriptions of the results and actions that weren't visible. */
 	readonly unseen: string[] = [];
 	results = 0;
+	private patienceMs = WAIT_TIMEOUT_MS;
 
 	override async toLesson(): Promise<void> {
 		await showPane(this.page, 'lesson');
@@ -85,12 +86,13 @@ export class PhoneLearner extends Learner {
 	/** Requires `sees` to pass twice in a row, so that an element that only scrolls past doesn't count. */
 	private async lookFor(what: string, sees = () => this.page.evaluate(seesNextAction)): Promise<void> {
 		let seen: true | string = '';
-		for (let look = 0; look < LOOKS; look++) {
+		for (const end = performance.now() + this.patienceMs; performance.now() < end;) {
 			const before = seen;
 			await waitForAnimations(this.page);
 			seen = await sees();
 			if (seen === true && before === true) return;
 		}
+		this.patienceMs = AFTER_FAILURE_MS;
 		this.unseen.push(`${what}: ${seen}`);
 		await picture(this.page, `lessons/unseen-${this.results}`);
 	}
