@@ -278,8 +278,13 @@ export class AppState implements AppContext {
 		this.saving.sandboxAutosaver?.saveNow();
 		this.leaveSandbox();
 		// Keep showing the previous page until the new page's modules have loaded.
+		const { hash } = location;
 		if (this.views.ofPage(route.page).some(({ loaded }) => !loaded)) await this.requestViews(route);
-		if (isCurrent()) router.route = route;
+		if (isCurrent()) {
+			router.route = route;
+			// A lesson that was still starting has written its step into the URL meanwhile.
+			if (location.hash !== hash) router.write(route, 'replace');
+		}
 		// Delay the preloading, because compiling the simulation would slow down the rendering of this page.
 		if (route.page !== 'class') setTimeout(preloadSimulation, RENDER_MS);
 	}

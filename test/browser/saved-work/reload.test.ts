@@ -5,7 +5,14 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from '../support/site.ts';
 import { stepLabels } from '../support/steps.ts';
-import { pauseClock, waitForPage, waitVirtual, waitForFrames, waitForLayout } from '../support/waits.ts';
+import {
+	pauseClock,
+	waitForPage,
+	waitForSession,
+	waitVirtual,
+	waitForFrames,
+	waitForLayout
+} from '../support/waits.ts';
 import { fromMenu, openExtra } from '../support/workspace.ts';
 import { advanceWorkerClock, trackWorkerCalls } from '../support/worker.ts';
 
@@ -33,6 +40,7 @@ describe('a sandbox', () => {
 		await expect
 			.poll(async () => {
 				await page.locator('.web .bar button').last().click();
+				await page.locator('.web .page[aria-busy=false]').waitFor();
 				return page.locator('.web iframe').count();
 			})
 			.toBe(1);
@@ -40,14 +48,16 @@ describe('a sandbox', () => {
 		await page.keyboard.type('docker service ls --fil');
 		await shows(page, 'mgr2', /--fil$/);
 		await pauseClock(page);
-		const state = async (): Promise<unknown> => ({
-			text: await screen(page, 'mgr2'),
-			now: await page.evaluate(() => window.swarmlab.now),
-			address: page.url()
-		});
-		const before = await state();
+		await waitForLayout(page);
+		const recording = () => page.evaluate(() => window.swarmlab.recording());
+		const [before, text, address] = [await recording(), await screen(page, 'mgr2'), page.url()];
 		await reload(page);
-		expect(await state()).toEqual(before);
+		await expect.poll(() => screen(page, 'mgr2')).toBe(text);
+		expect(page.url()).toBe(address);
+		// Resizing a terminal takes a few virtual ms even in a paused simulation, so a new input shows where it has resumed.
+		const after = await recording();
+		expect(after.inputs[before.inputs.length]?.t ?? after.end).toBe(before.end);
+		expect(after.end).toBeLessThan(before.end + 100);
 		expect(await page.locator('[role=tab][data-machine=mgr3]').getAttribute('aria-label')).toBe('mgr3, down');
 		await page.locator('[data-pane=web]').click();
 		await expect.poll(() => page.locator('.web iframe').count()).toBe(1);
@@ -100,6 +110,7 @@ describe('a sandbox', () => {
 		await page.keyboard.press('Enter');
 		await expect.poll(() => list.textContent()).toContain('My first one');
 		await reload(page);
+		await list.waitFor();
 		await tabTo(
 			page,
 			list.getByRole('button', { name: sandboxWords.stored.removeOne(sandboxWords.stored.unnamed(2)) })
@@ -124,6 +135,8 @@ describe('a lesson', () => {
 		await shows(page, 'laptop', /export DOCKER_HOST[^]*root@laptop \$$/);
 		await typeLine(page, 'docker info | grep Nodes');
 		await shows(page, 'laptop', 'Nodes: 3');
+		await prompted(page, 'laptop');
+		await waitForLayout(page);
 		await page.locator('#lesson .scroll').evaluate((place) => (place.scrollTop = 30));
 		await waitForFrames(page);
 		expect(await page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(30);
@@ -139,12 +152,16 @@ describe('a lesson', () => {
 		const page = await site.open('#/lesson/quick-start-swarm');
 		const cells = (): Promise<string[]> => stepLabels(page);
 		const first = await title(page);
+		// The next step's heading takes the focus last, after the address has changed. That would close an open menu.
+		const arrived = (): Promise<void> => page.locator('#lesson h1:focus').waitFor();
 		await page.locator('footer .next').click();
-		await expect.poll(() => title(page)).not.toBe(first);
+		await arrived();
+		expect(await title(page)).not.toBe(first);
 		const second = await title(page);
 		await page.locator('#lesson .stuck').click();
 		await page.getByRole('menuitem', { name: en.step.nextAnyway }).click();
-		await expect.poll(() => title(page)).not.toBe(second);
+		await arrived();
+		expect(await title(page)).not.toBe(second);
 		expect((await cells())[1]).toMatch(/, skipped$/);
 		expect((await page.locator('.command code').allTextContents()).join()).not.toContain('{{');
 		await page.goBack();
@@ -173,5 +190,16 @@ describe('a lesson', () => {
 		await page.evaluate(() => (location.hash = '#/lesson/pi-swarm-mode/versoin'));
 		await expect.poll(() => title(page)).toBe('Check the Docker version');
 		expect(await page.locator('.page > .note').first().textContent()).toContain('versoin');
+
+		// The lesson stays while the next page's code is loading, and writes its step into the address.
+		await waitForSession(page);
+		const { promise: held, resolve: arrive } = Promise.withResolvers<void>();
+		await page.route(/assets\/CheatSheet-.*\.js/, (route) => held.then(() => route.continue()));
+		await page.evaluate(() => (location.hash = '#/cheat-sheet'));
+		await page.locator('#lesson .back').click();
+		await page.waitForURL(/#\/lesson\//);
+		arrive();
+		await page.locator('#lesson').waitFor({ state: 'detached' });
+		expect(page.url()).toMatch(/#\/cheat-sheet$/);
 	});
 });
