@@ -12,9 +12,19 @@ import { share as shareWords } from '../../../src/languages/en/share.ts';
 import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { axe, shows, useSite } from '../support/site.ts';
-import { waitForPage } from '../support/waits.ts';
+import { waitForPage, waitForSession } from '../support/waits.ts';
 import { chooseLanguage, clusterChip } from '../support/workspace.ts';
-import { download, goTo, openLesson, press, runLine, signIn } from './room.ts';
+import {
+	download,
+	goTo,
+	openLesson,
+	press,
+	runLine,
+	signIn,
+	waitForGrades,
+	waitForSavedTable,
+	waitForStep
+} from './room.ts';
 
 const site = useSite().withoutMotion();
 
@@ -34,8 +44,7 @@ const PLAN: ClassPlan = {
 };
 const STEPS = LESSON.steps.length;
 
-const atStep = (page: Page, index: number): Promise<void> =>
-	expect.poll(() => page.locator('#lesson h1').textContent()).toBe(LESSON.steps[index]!.title);
+const atStep = (page: Page, index: number): Promise<void> => waitForStep(page, LESSON.steps[index]!.title);
 const row = (page: Page, name: string) =>
 	page.locator('tbody tr').filter({ has: page.locator('.name', { hasText: name }) });
 const asFile = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
@@ -120,7 +129,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await press(ana, en.step.stuck.title);
 	await ana.getByRole('menuitem', { name: en.step.again }).first().click();
 	await ana.getByText(en.step.kept.title).waitFor();
-	await waitForPage(ana);
+	await waitForSession(ana);
 	await runLine(ana, 'docker service create --name web -p 8080:80 nginx; curl localhost:8080');
 	await press(ana, /^Next: /);
 	await atStep(ana, 3);
@@ -136,6 +145,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await waitForPage(ana);
 	await runLine(ana, 'docker service scale web=6');
 	await press(ana, /^Next: /);
+	await atStep(ana, 4);
 
 	// A seed in the URL can't override the assigned variant.
 	const { lesson: variant } = new Typist(INCIDENT, plan, 'Ana Lima');
@@ -235,9 +245,11 @@ it("an imported recording doesn't count for an assignment, even with the learner
 	const ben = await join(PLAN, 'Ben');
 	await openFile(ben, JSON.stringify(new Typist(LESSON, PLAN, 'Ben').solve(0, 2).kept.recording));
 	await ben.getByText(en.learner.notCounted).waitFor();
+	await waitForSession(ben);
 	await shows(ben, 'mgr1', 'Swarm initialized');
 	await press(ben, shareWords.back);
-	await atStep(ben, 0);
+	await waitForSession(ben);
+	expect(await ben.locator('#lesson h1').textContent()).toBe(LESSON.steps[0]!.title);
 	const file = JSON.parse(await handInNothing(ben)) as {
 		attempts: object;
 		lessons: Record<string, { done: string[] }>;
@@ -263,6 +275,7 @@ it('files from another assignment can be graded by their own settings, and the t
 	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
 	// Disable workers, to prove that the grade comes from storage after a reload and isn't computed again.
 	await teacher.addInitScript(() => (Worker.prototype.postMessage = () => {}));
+	await waitForSavedTable(teacher);
 	await teacher.reload();
 	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
 });
@@ -290,8 +303,10 @@ it('grades each lesson from the file with the best verified work, and points out
 		.first()
 		.setInputFiles(Object.entries(files).map(([name, text]) => asFile(name, text)));
 	await row(teacher, 'Ana Lima').getByText(t.marks.question).waitFor();
+	await waitForSavedTable(teacher);
 	await teacher.reload();
 	await expect.poll(() => row(teacher, 'Ana Lima').textContent()).toContain(t.marks.outOf(13.33, 20));
+	await waitForGrades(teacher);
 	expect(await teacher.locator('details li strong').allTextContents()).toEqual([
 		'bens.json',
 		'empty.json',

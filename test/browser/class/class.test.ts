@@ -15,7 +15,7 @@ import type { Progress } from '../../../src/classroom/progress/progress.ts';
 import { byTier } from '../../support/tiers.ts';
 import { axe, textOf, useSite } from '../support/site.ts';
 import { confirmLearner } from '../support/visit.ts';
-import { waitForAnimations, waitForPage } from '../support/waits.ts';
+import { waitForAnimations, waitForSession } from '../support/waits.ts';
 import { fromMenu } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
@@ -184,7 +184,7 @@ describe('the class page', () => {
 		await expect.poll(() => rows(page).count()).toBe(1);
 
 		await page.evaluate(() => (location.hash = '#/contents'));
-		await page.waitForSelector('.legend');
+		await page.waitForSelector('.course a.title');
 		await page.evaluate(() => (location.hash = '#/class'));
 		await expect.poll(() => rows(page).count()).toBe(1);
 
@@ -266,7 +266,7 @@ it('two learners on one computer have their own progress, answers and machines',
 	await page.getByLabel(t.join.name).fill('Ana');
 	await page.getByRole('button', { name: t.join.start }).click();
 	await page.locator('.course a.title').click();
-	await waitForPage(page);
+	await waitForSession(page);
 	await page.evaluate(() => window.swarmlab.type('docker swarm init\r', { node: 'mgr1' }));
 	await page.getByRole('button', { name: /^Next: / }).click();
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Add two machines');
@@ -280,7 +280,7 @@ it('two learners on one computer have their own progress, answers and machines',
 	await expect.poll(() => page.locator('.who').textContent()).toContain('Ben');
 	await expect.poll(() => page.locator('.cells a[aria-label$=", done"]').count()).toBe(0);
 	await page.locator('.course a.title').click();
-	await waitForPage(page);
+	await waitForSession(page);
 	expect(await running()).toMatchObject({ stdout: '0\n' });
 	await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe('Add two machines');
 
@@ -290,7 +290,7 @@ it('two learners on one computer have their own progress, answers and machines',
 	await expect.poll(() => page.locator('.who').textContent()).toContain('Ana');
 	await expect.poll(() => page.locator('.cells a[aria-label$=", done"]').count()).toBe(1);
 	await page.getByRole('button', { name: en.contents.resume }).first().click();
-	await waitForPage(page);
+	await waitForSession(page);
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Add two machines');
 	await expect.poll(running).toMatchObject({ stdout: '1\n' });
 });
@@ -329,6 +329,7 @@ it("a new visit asks who's there, and leaves the last learner's work alone", asy
 	expect(await page.locator('body').innerText()).not.toContain('Ana');
 	await enter('Ben');
 	await page.locator('#lesson h1', { hasText: 'Add two machines' }).waitFor();
+	await waitForSession(page);
 	expect(await header.textContent()).toBe('Ben');
 
 	// A namesake from another class gets his own work, and changing back keeps Ana in her class.

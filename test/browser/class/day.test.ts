@@ -8,7 +8,19 @@ import { incident } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
 import { axe, enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
-import { download, openLesson, openRoom, press, PUBLISHED_HOST, runLine, says, signIn, visit } from './room.ts';
+import { waitForSession } from '../support/waits.ts';
+import {
+	adoptPlan,
+	download,
+	openLesson,
+	openRoom,
+	press,
+	PUBLISHED_HOST,
+	runLine,
+	says,
+	signIn,
+	visit
+} from './room.ts';
 
 const site = useSite().withoutMotion();
 const INCIDENT = 'incident-every-power-cut';
@@ -24,10 +36,7 @@ async function askForHelp(page: Page): Promise<void> {
 it('a plan, a shared seat, requests for help and homework from home end in the right marks', async () => {
 	const room = await openRoom(site);
 	const { link, secret, base } = room.server;
-	const teacher = await visit(await room.computer(), room.server.teacher);
-	await teacher.getByRole('link', { name: 'Swarm in 90 minutes' }).click();
-	await press(teacher, t.ready.adopt);
-	await expect.poll(async () => (await fetch(`${base}news`)).text()).toContain('90-minutes');
+	const teacher = await adoptPlan(room);
 	const [wall] = await Promise.all([teacher.context().waitForEvent('page'), press(teacher, t.projector)]);
 	await says(wall, '.address', new URL(link).host);
 
@@ -84,7 +93,7 @@ it('a plan, a shared seat, requests for help and homework from home end in the r
 	await teacher.getByRole('link', { name: t.live.requests.open }).click();
 	await says(teacher, '#live', t.live.copy.title('Ben Okafor'));
 	await teacher.reload();
-	await enterTerminal(teacher, 'mgr1');
+	await waitForSession(teacher);
 	await shows(teacher, 'mgr1', TYPO);
 	const failed = teacher.getByRole('region', { name: t.live.copy.commands(1) }).locator('li:has(button)');
 	expect(await failed.textContent()).toContain(TYPO);
@@ -112,7 +121,7 @@ it('a plan, a shared seat, requests for help and homework from home end in the r
 	await says(cleo, 'main', t.live.copy.failure.refused);
 	await press(teacher, t.live.requests.close);
 	await ben.getByText(t.live.ask.state.waiting).waitFor({ state: 'detached' });
-	expect(readdirSync(`${room.file}.help`)).toEqual([]);
+	await expect.poll(() => readdirSync(`${room.file}.help`)).toEqual([]);
 	expect(await teacher.evaluate(() => Object.keys(localStorage).join())).not.toMatch(/world|progress/);
 	await runLine(ben, 'docker swarm init');
 	await says(teacher, '#room', `Ben Okafor ${t.legend.done}`);
@@ -153,6 +162,8 @@ it('a plan, a shared seat, requests for help and homework from home end in the r
 	await teacher.reload();
 	await teacher.locator('main input[multiple]').setInputFiles({ name: 'ana.json', mimeType: 'text/plain', buffer });
 	await says(teacher, 'tbody tr:has-text("Ana Lima")', '10 of 30');
+	// The file is graded even before the server has sent the other learners.
+	await says(teacher, 'tbody', 'Cleo Wang');
 	await teacher.locator('tbody').scrollIntoViewIfNeeded();
 	await site.picture(teacher, 'day/marks');
 	const lines = (await download(teacher, t.saveCsv)).trim().split('\r\n');

@@ -13,7 +13,7 @@ import { swarmlab } from '../../cli/swarmlab.ts';
 import { Release } from '../../stored/releases.ts';
 import { asAnUpdate, rewriteFirstLesson } from '../../stored/rewritten-lesson.ts';
 import { shows, useSite } from '../support/site.ts';
-import { download, goTo, openLesson, press, runLine, signIn } from './room.ts';
+import { download, goTo, openLesson, press, runLine, signIn, waitForSavedTable } from './room.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-editions-'));
 const [lessons, out] = [join(folder, 'lessons'), join(folder, 'site')];
@@ -62,6 +62,7 @@ it('a learner who continues after the update keeps her marks, and the teacher re
 	await row(teacher).getByRole('button').first().click();
 	await teacher.locator('dialog').getByText(t.marks.findings.offline('Rewritten')).waitFor();
 	await teacher.unrouteAll();
+	await waitForSavedTable(teacher);
 	await teacher.reload();
 
 	await row(teacher).getByText('20 of 20').waitFor();

@@ -9,11 +9,21 @@ import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { incident } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { startClass } from '../../cli/class/running.ts';
-import { axe, enterTerminal, prompted, typeLine, useSite } from '../support/site.ts';
+import { axe, enterTerminal, typeLine, useSite } from '../support/site.ts';
 import { openSteps } from '../support/steps.ts';
 import { confirmLearner } from '../support/visit.ts';
-import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
-import { download, goTo, press, says, signIn as enterName } from './room.ts';
+import { WAIT_TIMEOUT_MS, waitForSession } from '../support/waits.ts';
+import {
+	download,
+	goTo,
+	openLesson,
+	press,
+	runLine,
+	says,
+	signIn as enterName,
+	waitForSavedTable,
+	waitForStep
+} from './room.ts';
 
 const site = useSite().withoutMotion();
 const PLAN: ClassPlan = {
@@ -35,12 +45,10 @@ const learner = async (name: string, number = ''): Promise<Page> =>
 	signIn(await site.open(`#/class/${writePlan(PLAN)}`), name, number);
 
 async function doFirstStep(page: Page): Promise<void> {
-	await goTo(page, '#/lesson/first-swarm');
-	await enterTerminal(page, 'mgr1');
-	await prompted(page, 'mgr1');
-	await typeLine(page, 'docker swarm init');
+	await openLesson(page, 'first-swarm');
+	await runLine(page, 'docker swarm init');
 	await press(page, /^Next: /);
-	await says(page, '#lesson h1', 'Add two machines');
+	await waitForStep(page, 'Add two machines');
 }
 
 async function stuck(page: Page, name: string): Promise<void> {
@@ -93,6 +101,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await press(ana, t.live.go);
 	await answer(ana, t.cost.played(4, 6.67), t.cost.play.yes);
 	await says(ana, '#lesson h1', 'Use the machine again');
+	await waitForSession(ana);
 	await enterTerminal(ana, 'mgr1');
 	await ana.evaluate(() => window.swarmlab.speed(10));
 	await ana.context().route('**/hand-in', (route) => route.abort());
@@ -129,6 +138,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await teacher.getByText(t.marks.edit.title).click();
 	await teacher.getByRole('spinbutton').fill('8');
 	await teacher.keyboard.press('Enter');
+	await waitForSavedTable(teacher);
 	await teacher.reload();
 	await says(teacher, 'tbody', '8 of 10');
 	expect(await download(teacher, t.saveCsv)).toContain(`,8,10,3.33,s4711,${t.marks.changes.points(3.33)}`);
@@ -175,7 +185,7 @@ it('warns that a jump, a solution or a debrief costs points, and declining costs
 	await goTo(ana, '#/lesson/first-swarm/service');
 	await answer(ana, t.cost.played(2, 3.33), t.cost.play.no);
 	await says(ana, '#lesson h1', 'Create a swarm');
-	await waitForPage(ana);
+	await waitForSession(ana);
 	await stuck(ana, en.step.stuck.solution);
 	await ana.locator('dialog[open]').waitFor();
 	await site.picture(ana, 'hand-in/cost');
@@ -185,7 +195,7 @@ it('warns that a jump, a solution or a debrief costs points, and declining costs
 	await doFirstStep(ana);
 	await stuck(ana, en.step.nextAnyway);
 	await answer(ana, t.cost.played(1, 1.67), t.cost.play.yes);
-	await says(ana, '#lesson h1', 'Run a web server');
+	await waitForStep(ana, 'Run a web server');
 	await (await openSteps(ana)).first().click();
 	await stuck(ana, en.step.stuck.solution);
 	await answer(ana, t.cost.seenAfter(1.67), t.cost.see.no);
@@ -196,13 +206,11 @@ it('warns that a jump, a solution or a debrief costs points, and declining costs
 	expect(await axe(ana)).toEqual([]);
 	await press(ana, t.handIn.againIn('Your first swarm'));
 	await says(ana, '#lesson h1', 'Create a swarm');
-	await waitForPage(ana);
+	await waitForSession(ana);
 	const now = (): Promise<number> => ana.evaluate(() => window.swarmlab.now);
 	await expect.poll(now).toBeGreaterThan((await now()) + 500);
 
-	await goTo(ana, '#/lesson/incident-old-prices');
-	await ana.getByRole('button', { name: incident.fixed }).waitFor();
-	await waitForPage(ana);
+	await openLesson(ana, 'incident-old-prices');
 	await stuck(ana, incident.giveUp);
 	await answer(ana, t.cost.seen(10), t.cost.see.yes);
 	await ana.getByRole('button', { name: incident.diagnosis.skip }).click();

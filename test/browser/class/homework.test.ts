@@ -8,8 +8,20 @@ import { incident } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { useSite } from '../support/site.ts';
-import { waitForPage } from '../support/waits.ts';
-import { download, goTo, openLesson, openRoom, press, runLine, says, signIn, visit } from './room.ts';
+import { waitForSession } from '../support/waits.ts';
+import {
+	adoptPlan,
+	download,
+	goTo,
+	openLesson,
+	openRoom,
+	press,
+	runLine,
+	says,
+	signIn,
+	visit,
+	waitForSavedTable
+} from './room.ts';
 
 const site = useSite().withoutMotion();
 const CARD = 'section:has(> div > #assignment)';
@@ -21,9 +33,7 @@ async function giveUp(page: Page): Promise<void> {
 
 it('homework reaches a learner who has joined, forgives what came before, and has the same marks everywhere', async () => {
 	const room = await openRoom(site);
-	const teacher = await visit(await room.computer(), room.server.teacher);
-	await teacher.getByRole('link', { name: 'Swarm in 90 minutes' }).click();
-	await press(teacher, t.ready.adopt);
+	const teacher = await adoptPlan(room);
 	const ana = await signIn(await visit(await room.computer(), room.server.link), 'Ana');
 	await openLesson(ana, 'incident-every-power-cut');
 	await giveUp(ana);
@@ -34,8 +44,7 @@ it('homework reaches a learner who has joined, forgives what came before, and ha
 	await says(ana, '#live', t.live.nowHomework);
 	await site.picture(ana, 'homework/now-homework');
 	await press(ana, t.live.startHomework);
-	await ana.getByRole('button', { name: incident.fixed }).waitFor();
-	await waitForPage(ana);
+	await waitForSession(ana);
 	await runLine(ana, 'docker service scale $(docker service ls -q)=6');
 	await press(ana, incident.fixed);
 	await press(ana, incident.diagnosis.skip);
@@ -44,20 +53,16 @@ it('homework reaches a learner who has joined, forgives what came before, and ha
 	await says(teacher, 'tbody', '10 of 30');
 
 	// A solution that she opens now does cost points.
-	await goTo(ana, '#/');
-	await ana.locator('#lesson').waitFor({ state: 'hidden' });
 	await openLesson(ana, 'incident-fine-on-the-laptop');
 	await giveUp(ana);
 	await press(ana, t.cost.see.yes);
 	await press(ana, incident.diagnosis.skip);
 
 	// The homework gets another title, and ends before she has handed in the first step of a lesson.
-	await goTo(ana, '#/');
-	await ana.locator('#lesson').waitFor({ state: 'hidden' });
 	await openLesson(ana, 'ship-changes');
 	await runLine(ana, 'docker stack deploy -c compose.yaml shop; docker service scale shop_poll=5');
 	await says(teacher, '#homework', t.homework.unsent(['Ana']));
-	await goTo(ana, '#/');
+	await goTo(ana, '#/contents');
 	await press(teacher, t.homework.change);
 	await teacher.getByLabel(t.homework.name).fill('Outages');
 	await press(teacher, t.homework.save);
@@ -74,9 +79,12 @@ it('homework reaches a learner who has joined, forgives what came before, and ha
 	await room.server.stop();
 	await teacher.locator('main input[multiple]').setInputFiles({ name: 'ana.json', mimeType: 'text/plain', buffer });
 	await says(teacher, 'main', t.notInFile);
+	await waitForSavedTable(teacher);
 	await teacher.goto('about:blank');
 	await room.restart('--name', 'Networks, week 2');
 	await teacher.goto(room.server.teacher);
+	// The new name arrives after the page has uploaded her file.
+	await says(teacher, 'h1', 'Networks, week 2');
 	await says(teacher, 'tbody', '11.43 of 30');
 	const csv = (await download(teacher, t.saveCsv)).trim();
 	expect(csv).toContain('Ana,"Networks, week 2"');

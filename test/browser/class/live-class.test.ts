@@ -8,8 +8,8 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { playClass } from '../../cli/class/play-class.ts';
 import { byTier } from '../../support/tiers.ts';
 import { axe, enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
-import { waitForPage } from '../support/waits.ts';
-import { openRoom, press, says } from './room.ts';
+import { waitForSession } from '../support/waits.ts';
+import { openLesson, openRoom, press, says, waitForSavedTable } from './room.ts';
 
 const site = useSite().withoutMotion();
 const LEARNERS = byTier(40, 200);
@@ -50,7 +50,7 @@ it('a teacher follows two learners over plain http, and no work or request for h
 	const files = Object.keys((await (await fetch(new URL('/files.json', server.base))).json()) as object);
 	await expect.poll(() => files.filter((name) => IMMUTABLE_FILE.test(name) && !loaded.has(name))).toEqual([]);
 	await server.stop('SIGKILL');
-	await ana.evaluate(() => (location.hash = '#/lesson/first-swarm'));
+	await openLesson(ana, 'first-swarm');
 	await enterTerminal(ana, 'mgr1');
 	await prompted(ana, 'mgr1');
 	await typeLine(ana, 'docker swarm init # private');
@@ -74,11 +74,9 @@ it('a teacher follows two learners over plain http, and no work or request for h
 	await press(teacher, en.stepLink.bring);
 	for (const page of [ana, ben]) await says(page, '#live', t.live.offer('Your first swarm', 'Cut the power'));
 	await site.picture(ana, 'live/offer');
-	await ana.evaluate(() => window.swarmlab.speed(25));
 	await press(ana, t.live.go);
 	await says(teacher, '.group:has-text("Cut the power")', 'Ana');
-	await waitForPage(ana);
-	await ana.evaluate(() => window.swarmlab.speed(1));
+	await waitForSession(ana);
 	await ana.locator('.ask [data-answers] button').nth(1).click();
 	await votes(teacher).toEqual(['0', '1', '0']);
 	expect(await ana.locator('#live .note').count()).toBe(0);
@@ -137,6 +135,7 @@ it('without a server, the class page keeps its table, answers and roster, and lo
 	await says(page, '#attendance', 'Ben Müller');
 	await says(page, '#roster-read', '0107');
 	expect(await axe(page)).toEqual([]);
+	await waitForSavedTable(page);
 	await page.reload();
 	await says(page, 'tbody', t.table.where('Your first swarm', 5));
 	await says(page, '#attendance', `${t.names.missing(1, 2)} Ben Müller`);
@@ -148,6 +147,7 @@ it('without a server, the class page keeps its table, answers and roster, and lo
 	for (const label of [t.answers.showRight, t.answers.showNames]) await page.getByLabel(label).check();
 	for (const text of [t.answers.right, 'Jose Lima']) await says(page, '#answers article', text);
 	await press(page, t.clear);
+	await waitForSavedTable(page);
 	await page.reload();
 	await says(page, '#attendance', t.names.missing(2, 2));
 	expect(requests.filter((url) => /\/live(\/|-(?!screens))/.test(url))).toEqual([]);

@@ -10,6 +10,7 @@ import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { axe, textOf, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
+import { waitForGrades, waitForSavedTable } from './room.ts';
 
 const site = useSite().withoutMotion();
 
@@ -47,6 +48,7 @@ it("a teacher's corrections to the marks for a Moodle download survive a reload,
 		.first()
 		.setInputFiles({ name: 'all.zip', mimeType: 'application/zip', buffer: Buffer.from(zip) });
 	await hasRows(6);
+	await waitForGrades(page);
 	await row('Michael').getByText(t.marks.question).waitFor();
 	await row('Dan').getByText(verdicts.copied).waitFor();
 	const looks = (count: number): Promise<void> =>
@@ -85,6 +87,7 @@ it("a teacher's corrections to the marks for a Moodle download survive a reload,
 		if (isPutBack) await press(edit.restore);
 	}
 
+	await waitForSavedTable(page);
 	await page.reload();
 	await hasRows(4);
 	const [download] = await Promise.all([page.waitForEvent('download'), press(t.saveCsv)]);
@@ -128,8 +131,12 @@ it('a refused or stopped replay earns no points until it finishes, or the teache
 	};
 	await add('Ana', 30);
 	await row('Ana').getByText(t.marks.verdicts.ungraded).last().waitFor();
-	await add('Ben', 1);
+	await waitForGrades(page);
+	// Keep the simulation's code from Ben's worker, so that his replay can't finish before it's stopped.
+	await page.context().route(/assets\/sim-base/, () => {});
+	await add('Ben', 0);
 	await press(t.marks.stop);
+	await page.context().unrouteAll();
 	await page.getByText(t.marks.ungraded(2)).waitFor();
 	expect(await marks()).toEqual(['Not graded yet: ', 'Not graded yet: ']);
 	await site.picture(page, 'marks/ungraded');

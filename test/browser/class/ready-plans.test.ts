@@ -24,6 +24,7 @@ it.each([
 		await choices.nth(i).click();
 		const lessons = await linkedLessons('.ready-plan');
 		expect(lessons.slice(0, 2)).toEqual(['first-swarm', i === 0 ? 'swarm-replicas' : 'ship-stack']);
+		await page.evaluate(() => document.fonts.ready.then(() => {}));
 		// Use A4's width and Letter's height, so that a plan that fits on this page fits on both.
 		const pdf = await page.pdf({ width: '210mm', height: '11in', path: join(OUTPUT, `plan-${i}-${locale}.pdf`) });
 		expect(pdf.toString('latin1').match(/\/Type \/Page\b/g), `plan ${i}`).toHaveLength(1);
@@ -56,18 +57,20 @@ it('a clicker walks through a plan on the projector, which gives nothing away an
 	await click('PageUp', '[data-state=waiting]');
 	await page.getByLabel(projector.slide).selectOption({ label: projector.poll(1) });
 	await page.waitForSelector('[data-phase=first]:has-text("cut its power") .premise svg text');
-	const sizes = await page
-		.locator('.premise svg text')
-		.evaluateAll((labels: SVGTextElement[]) =>
-			labels
-				.map(
-					(label) =>
-						(parseFloat(getComputedStyle(label).fontSize) * label.getBoundingClientRect().height) /
-						label.getBBox().height
-				)
-				.filter(Boolean)
-		);
-	expect(Math.min(...sizes), 'the smallest label, in px').toBeGreaterThan(21);
+	const sizes = (): Promise<number[]> =>
+		page
+			.locator('.premise svg text')
+			.evaluateAll((labels: SVGTextElement[]) =>
+				labels
+					.map(
+						(label) =>
+							(parseFloat(getComputedStyle(label).fontSize) * label.getBoundingClientRect().height) /
+							label.getBBox().height
+					)
+					.filter(Boolean)
+			);
+	const smallest = async (): Promise<number | undefined> => (await sizes()).sort((a, b) => a - b)[0];
+	await expect.poll(smallest, { message: 'the smallest label, in px' }).toBeGreaterThan(21);
 	await page.locator('main h1').click();
 	await clickUntil(page, '[data-phase=second]:not(:has(li.right))');
 	await clickUntil(page, '[data-phase=run]');

@@ -8,7 +8,7 @@ import { startClass, type RunningClass } from '../../cli/class/running.ts';
 import { launchBrowser } from '../../support/install/browser.ts';
 import { TEST_FLAGS } from '../support/chromium.ts';
 import { prompted, textOf, type Site } from '../support/site.ts';
-import { throttled, WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
+import { throttled, WAIT_TIMEOUT_MS, waitForSession } from '../support/waits.ts';
 
 /** A host name that looks like a published site's. The room's browser finds it on loopback. */
 export const PUBLISHED_HOST = 'school.example.org';
@@ -42,11 +42,32 @@ export async function signIn(page: Page, name: string, number = ''): Promise<Pag
 	return page;
 }
 
-/** Opens a lesson from a page that shows none. */
 export async function openLesson(page: Page, path: string): Promise<void> {
 	await goTo(page, `#/lesson/${path}`);
+	await waitForSession(page);
 	await page.locator('#lesson h1').waitFor();
-	await waitForPage(page);
+}
+
+/** Waits until Next or a skip has arrived at a step. Its heading takes the focus last, which would close an open menu. */
+export const waitForStep = (page: Page, title: string): Promise<void> =>
+	page.locator('#lesson h1:focus', { hasText: title }).waitFor();
+
+/** Waits until no hand-in in the teacher's table is being graded. */
+export const waitForGrades = (page: Page): Promise<void> =>
+	page.getByRole('button', { name: classTexts.saveCsv, disabled: false }).waitFor();
+
+/** Waits until IndexedDB has the last change to the teacher's table, so that the page can be left. */
+export async function waitForSavedTable(page: Page): Promise<void> {
+	await page.evaluate(async () => {
+		for (const { name = '' } of await indexedDB.databases()) {
+			const opening = indexedDB.open(name);
+			await new Promise((resolve) => (opening.onsuccess = resolve));
+			// A read waits for all earlier writes.
+			const reading = opening.result.transaction('table').objectStore('table').count();
+			await new Promise((resolve) => (reading.onsuccess = resolve));
+			opening.result.close();
+		}
+	});
 }
 
 /** Types a line into mgr1's terminal without the keyboard, and waits until its command has ended. */
@@ -66,14 +87,15 @@ export async function runLine(page: Page, line: string): Promise<void> {
 	await page.evaluate(() => window.swarmlab.speed(1));
 }
 
-/** Presses the clicker as fast as it can, until the projector shows something. */
+/** Keeps pressing the clicker until the projector shows something that matches a CSS selector. */
 export async function clickUntil(wall: Page, shown: string): Promise<void> {
-	const click = async (): Promise<boolean> => {
-		const isShown = (await wall.locator(shown).count()) > 0;
-		if (!isShown) await wall.keyboard.press('PageDown');
-		return isShown;
+	// Look and press in one task, or a slide that arrives in between would get a click too many.
+	const click = (selector: string): boolean => {
+		if (document.querySelector(selector)) return true;
+		document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true, cancelable: true }));
+		return false;
 	};
-	await expect.poll(click).toBe(true);
+	await wall.waitForFunction(click, shown, { polling: 100 });
 }
 
 interface Room {
@@ -124,4 +146,20 @@ export async function openRoom(site: Site, ...options: string[]): Promise<Room> 
 		rmSync(folder, { recursive: true });
 	});
 	return room;
+}
+
+/** Opens the teacher's page, and waits until it has the class from the server, which would overwrite earlier changes. */
+export async function openClassPage(room: Room): Promise<Page> {
+	const teacher = await visit(await room.computer(), room.server.teacher);
+	await says(teacher, 'h1', 'Networks');
+	return teacher;
+}
+
+/** Gives the class the plan for 90 minutes, and returns the teacher's page. */
+export async function adoptPlan(room: Room): Promise<Page> {
+	const teacher = await openClassPage(room);
+	await teacher.getByRole('link', { name: 'Swarm in 90 minutes' }).click();
+	await press(teacher, classTexts.ready.adopt);
+	await expect.poll(async () => (await fetch(`${room.server.base}news`)).text()).toContain('90-minutes');
+	return teacher;
 }

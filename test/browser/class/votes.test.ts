@@ -5,17 +5,14 @@ import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { projector } from '../../../src/languages/en/class/projector.ts';
 import { byTier } from '../../support/tiers.ts';
 import { axe, useSite } from '../support/site.ts';
-import { clickUntil, openRoom, press, says } from './room.ts';
+import { adoptPlan, clickUntil, openRoom, press, says } from './room.ts';
 
 const site = useSite().withoutMotion();
 const NAMES = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eve'].slice(0, byTier(2, 5));
 
 it('the room votes twice if it is split, and no vote is lost by a restart, a reload or going back', async () => {
 	const room = await openRoom(site);
-	const teacher = await (await room.computer()).newPage();
-	await teacher.goto(room.server.teacher);
-	await teacher.locator('#ready-plans + ul a').first().click();
-	await press(teacher, t.ready.adopt);
+	const teacher = await adoptPlan(room);
 	const [wall] = await Promise.all([teacher.context().waitForEvent('page'), press(teacher, t.projector)]);
 	const learners: Page[] = [];
 	for (const name of NAMES) {
@@ -27,6 +24,8 @@ it('the room votes twice if it is split, and no vote is lost by a restart, a rel
 	}
 	const all = learners.length;
 	const click = (shown: string): Promise<void> => clickUntil(wall, shown);
+	// The clicker would pass over a case that takes too long to make.
+	const waitForCase = (): Promise<void> => wall.locator('[data-case=ready]').waitFor();
 	const vote = async (page: Page, round: string, choice: number): Promise<void> => {
 		await says(page, '#vote', round);
 		await page.locator('#vote button').nth(choice).click();
@@ -49,6 +48,7 @@ it('the room votes twice if it is split, and no vote is lost by a restart, a rel
 	await wall.reload();
 	await says(wall, 'main', projector.answered(all, all));
 
+	await waitForCase();
 	await click('[data-phase=second]');
 	for (const page of learners) await vote(page, t.live.vote.second, 1);
 	await says(wall, 'main', projector.answered(all, all));
@@ -68,8 +68,7 @@ it('the room votes twice if it is split, and no vote is lost by a restart, a rel
 	// Asked anew, the room starts without votes. As long as nobody votes, the result stays.
 	for (const name of [projector.start, projector.poll(1)]) await wall.getByLabel(projector.slide).selectOption(name);
 	await says(wall, 'main', projector.answered(0, all));
-	await says(learners[0]!, '#vote', t.live.vote.first);
-	expect(await learners[0]!.locator('#vote [aria-pressed=true]').count()).toBe(0);
+	await says(learners[0]!, '#vote:not(:has([aria-pressed=true]))', t.live.vote.first);
 	for (const phase of ['second', 'run', 'result']) await click(`[data-phase=${phase}]`);
 	expect((await counts())[0]).toBe(Math.ceil(all / 2));
 
@@ -77,10 +76,12 @@ it('the room votes twice if it is split, and no vote is lost by a restart, a rel
 	const polls = byTier(1, 3);
 	for (let poll = 0; poll < polls; poll++) {
 		await click('[data-phase=first]');
-		await says(learners[0]!, '#vote', (await wall.locator('main h1').textContent())!.replace(/\s+/g, ' '));
+		const question = (await wall.locator('main h1').textContent())!.replace(/\s+/g, ' ');
+		for (const page of learners) await says(page, '#vote', question);
 		for (const page of learners) await vote(page, t.live.vote.first, 0);
 		await says(wall, 'main', projector.answered(all, all));
 		await site.picture(wall, `votes/first-${poll}`);
+		await waitForCase();
 		await click('[data-phase=run]');
 		await click('[data-phase=result]');
 		expect((await counts())[0]).toBe(all);
