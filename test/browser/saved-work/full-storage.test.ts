@@ -3,6 +3,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, enterTerminal, shows, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
+import { waitForSession } from '../support/waits.ts';
 import { fromMenu, skipStep } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
@@ -23,6 +24,7 @@ function fillStorage(page: Page): Promise<void> {
 }
 
 async function run(page: Page, line: string, printed: string | RegExp): Promise<void> {
+	await waitForSession(page);
 	await enterTerminal(page, 'mgr1');
 	await typeLine(page, line);
 	await shows(page, 'mgr1', printed);
@@ -44,9 +46,8 @@ it("a project's failed autosave is reported, its files open again, and the warni
 	await run(page, 'touch after.txt; echo *.txt', /^after.txt$/m);
 	await expect.poll(() => page.locator('.storage [role=alert]').textContent()).toContain(en.storage.full);
 	expect(await axe(page)).toEqual([]);
-	await page.evaluate(() => window.swarmlab.speed(100));
 	await skipStep(page);
-	await page.evaluate(() => window.swarmlab.speed(1));
+	await page.waitForURL(/ship-project\/password$/);
 	const other = await site.open('#/contents');
 	await openElsewhere(page, en.contents.saveProgress, other);
 	await other.getByText(en.contents.progressRead(1)).waitFor();

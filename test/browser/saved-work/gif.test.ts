@@ -97,13 +97,15 @@ it.each([
 ])('moves in at least four scenes of $story', async ({ machine }) => {
 	const page = await site.open('#/sandbox', { reducedMotion: 'reduce' });
 	await startSandbox(page, 3, 2);
-	const start = await page.evaluate(async (machine) => {
+	await page.evaluate(async (machine) => {
 		window.swarmlab.speed(100);
 		await window.swarmlab.run('docker service create --name web --replicas 4 --constraint node.role==worker nginx');
 		await window.swarmlab.fault(`power off ${machine}`);
-		return window.swarmlab.now;
+		const { end } = await window.swarmlab.recording();
+		// Pause from within the page, because a round trip to the test takes many virtual seconds at this speed.
+		while (window.swarmlab.now <= end + 40_000) await new Promise((resolve) => setTimeout(resolve));
+		window.swarmlab.pause();
 	}, machine);
-	await page.waitForFunction((end) => window.swarmlab.now > end, start + 40_000);
 	await pauseClock(page);
 	await page.getByRole('button', { name: moments.openLong }).click();
 	await page.getByRole('button', { name: moments.save }).click();

@@ -8,7 +8,7 @@ import { classTexts } from '../../../src/languages/en/class.ts';
 import { cleaning } from '../../../src/languages/en/cleaning.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
-import { openLesson, openRoom, press, says, signIn, visit } from '../class/room.ts';
+import { openClassPage, openLesson, openRoom, press, says, signIn, visit } from '../class/room.ts';
 import {
 	axe,
 	enterTerminal,
@@ -36,7 +36,8 @@ async function typePasswords(page: Page): Promise<void> {
 	await shows(page, 'mgr1', 'Password:');
 	await page.keyboard.type('First111\n');
 	await prompted(page, 'mgr1');
-	await typeLine(page, 'read -s PW');
+	await typeLine(page, 'echo reading; read -s PW');
+	await shows(page, 'mgr1', /^reading$/m);
 	await page.keyboard.type('Second222\n');
 	await prompted(page, 'mgr1');
 }
@@ -124,7 +125,7 @@ it("a request for help and a hand-in leave no password on the teacher's disk, un
 		readdirSync(folder, { recursive: true, withFileTypes: true })
 			.flatMap((one) => (one.isFile() ? asTyped(readFileSync(join(one.parentPath, one.name), 'utf8')) : []))
 			.join();
-	const teacher = await visit(await room.computer(), room.server.teacher);
+	const teacher = await openClassPage(room);
 	await press(teacher, homework.title);
 	await teacher.getByRole('checkbox', { name: 'Your first swarm' }).click();
 	await press(teacher, homework.set);

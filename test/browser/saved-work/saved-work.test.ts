@@ -7,7 +7,7 @@ import { share as shareWords } from '../../../src/languages/en/share.ts';
 import { serveBlog } from '../blog/blog.ts';
 import { prompted, shows, startSandbox, textOf, useSite } from '../support/site.ts';
 import { fromMenu } from '../support/workspace.ts';
-import { waitForMachines, waitForPage } from '../support/waits.ts';
+import { waitForMachines, waitForPage, waitForSession } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 const run = (page: Pick<Page, 'evaluate'>, command: string): Promise<string> =>
@@ -71,6 +71,7 @@ it('puts all branches of a sandbox into its link, its recording and its embed co
 	const code = await copied(shareWords.copyEmbed.copy, shareWords.copyEmbed.copied);
 
 	const hasBoth = async (other: Page): Promise<void> => {
+		await waitForSession(other);
 		await shows(other, 'mgr1', 'echo second');
 		await other.getByRole('button', { name: /branches/i }).click();
 		await other.getByRole('button', { name: branches.goOn }).click();
@@ -79,11 +80,11 @@ it('puts all branches of a sandbox into its link, its recording and its embed co
 	const other = await site.open(link.slice(link.indexOf('#')));
 	await hasBoth(other);
 	await other.goto(`${site.origin}/#/sandbox`);
+	await other.waitForSelector('.go .button');
 	await other
 		.locator('input[type=file]')
 		.first()
 		.setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
-	await other.waitForSelector('#terminal');
 	await hasBoth(other);
 
 	const blog = await serveBlog(site.origin, { post: code.replace('<swarm-lab ', '<swarm-lab loading="eager" ') });

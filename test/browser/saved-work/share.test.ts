@@ -3,10 +3,10 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
-import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';
+import { packSession, unpackSession, type SharedSession } from '../../../src/app/work/links/link-data.ts';
 import { readLink, writeLink } from '../../../src/app/work/links/link.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
-import { pauseClock } from '../support/waits.ts';
+import { pauseClock, waitForSession } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 
 const site = useSite().withoutMotion();
@@ -30,19 +30,8 @@ async function copyLink(page: Page, note = ''): Promise<string> {
 	return link;
 }
 
-/** Pauses as soon as the cluster exists, so that it stays at the linked moment. */
-async function pauseAtArrival(): Promise<string> {
-	for (;;) {
-		try {
-			window.swarmlab.pause();
-			break;
-		} catch {
-			await new Promise((resolve) => setTimeout(resolve));
-		}
-	}
-	await window.swarmlab.ready;
-	return window.swarmlab.hash();
-}
+const unpack = async (link: string): Promise<SharedSession> =>
+	unpackSession(await readLink(link.split('#/session/')[1]!), () => Promise.resolve(undefined));
 
 describe('a link to a session', () => {
 	it('replays to the same trace in another browser engine', async () => {
@@ -61,13 +50,17 @@ describe('a link to a session', () => {
 		const hash = await page.evaluate(() => window.swarmlab.hash());
 		const terminals = { mgr1: await screen(page, 'mgr1'), wrk3: await screen(page, 'wrk3') };
 		expect(link).toMatch(new RegExp(`^${site.origin}/#/session/6/[\\w-]+[^-_]$`));
+		expect((await unpack(link)).hash).toBe(hash);
 		await page.context().close();
 
 		for (const [name, start] of browsers('Firefox')) {
 			const visitor = await start();
 			try {
 				await visitor.open(link);
-				expect(await visitor.ask(pauseAtArrival), name).toBe(hash);
+				await expect.poll(() => visitor.ask(() => window.swarmlab.ready.then(() => true))).toBe(true);
+				// The clock is already running. The page has compared the hashes at the linked moment, and would say if they differed.
+				const note = await visitor.ask((selector) => document.querySelector(selector)?.textContent, `${NOTE} p`);
+				expect(note, name).toBe(`${share.says} Look at wrk1.`);
 				for (const [machine, text] of Object.entries(terminals)) {
 					const shown = async (): Promise<string[]> => {
 						const now = await visitor.ask((node: string) => window.swarmlab.screen(node), machine);
@@ -77,9 +70,6 @@ describe('a link to a session', () => {
 					await expect.poll(shown, { message: `${machine} in ${name}` }).toEqual(text.trimEnd().split('\n').slice(-3));
 				}
 				expect(await visitor.ask(() => location.hash)).toMatch(/^#\/sandbox\/run\//);
-				expect(await visitor.ask(() => document.querySelector('.page > .note')?.textContent)).toContain(
-					'Look at wrk1.'
-				);
 			} finally {
 				await visitor.close();
 			}
@@ -104,7 +94,11 @@ describe('a link to a session', () => {
 		await enterTerminal(other, 'pi6');
 		await typeLine(other, 'echo my own work');
 		await prompted(other, 'pi6');
-		await other.evaluate((address) => (location.href = address), link);
+		const follow = async (): Promise<void> => {
+			await other.evaluate((address) => (location.href = address), link);
+			await waitForSession(other);
+		};
+		await follow();
 		await shows(other, 'pi6', 'linux/arm');
 		await expect.poll(() => other.locator('.goals li').textContent()).toContain('reached');
 		await expect.poll(() => other.locator(NOTE).textContent()).toContain(note);
@@ -115,13 +109,14 @@ describe('a link to a session', () => {
 		expect(JSON.parse((await progress()) ?? '{"done":[]}').done).toEqual([]);
 		// A reload continues the shared session, and the visitor's own cluster is still saved.
 		await other.reload();
+		await waitForSession(other);
 		await shows(other, 'pi6', 'linux/arm');
 		// The notice about the shared session disappears when the visitor leaves the lesson.
-		await other.evaluate((address) => (location.href = address), link);
+		await follow();
 		await expect.poll(() => other.locator(NOTE).count()).toBe(1);
 		await other.evaluate(() => (location.hash = '#/lesson/first-swarm'));
 		await expect.poll(() => other.locator(NOTE).count()).toBe(0);
-		await other.evaluate((address) => (location.href = address), link);
+		await follow();
 		await other.getByRole('button', { name: share.back }).click();
 		await shows(other, 'pi6', 'my own work');
 		expect(await screen(other, 'pi6')).not.toContain('linux/arm');
@@ -136,7 +131,7 @@ describe('a link to a session', () => {
 		const link = await copyLink(page);
 		const address = await page.evaluate(() => location.hash);
 		const [, data = ''] = link.split('#/session/');
-		const shared = await unpackSession(await readLink(data), () => Promise.resolve(undefined));
+		const shared = await unpack(link);
 		const recording = { ...shared.recording, lesson: 'gone' };
 		const bad: [what: string, link: string, says: string][] = [
 			['cut off', data.slice(0, -20), share.damaged],

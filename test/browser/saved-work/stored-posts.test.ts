@@ -172,7 +172,7 @@ it("a post's labs keep their attributes, methods and events", async () => {
 	expect((await cluster('lesson')).nodes).toEqual({});
 
 	await call('cluster', 'run', 'echo s | docker secret create synced -', { node: 'manager1' });
-	expect((await cluster('twin')).secrets).toEqual(['synced']);
+	await expect.poll(async () => (await cluster('twin')).secrets).toEqual(['synced']);
 
 	await expect
 		.poll(() => cluster('state'))

@@ -107,7 +107,8 @@ describe("a live class gets the marks from the teacher's IndexedDB, and another 
 		const rows = rowsIn(await download(page, t.saveCsv));
 		expect(rows).toMatchObject(likeRows(expected.rows));
 		await expect.poll(decisions).toBeGreaterThan(before);
-		expect((await grade(path, '--assignment', expected.homework)).rows).toEqual(rows);
+		// The page uploads its files after its decisions.
+		await expect.poll(async () => (await grade(path, '--assignment', expected.homework)).rows).toEqual(rows);
 	});
 });
 
