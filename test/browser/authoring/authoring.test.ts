@@ -33,8 +33,10 @@ describe('an author', () => {
 		await typeLine(page, 'docker service scale --detach web=2');
 		await expect.poll(() => page.locator('.focus [data-task][data-state=running]').count()).toBe(2);
 		await prompted(page, 'mgr1');
-		// This pause is too short to be saved as a wait in the generated lesson.
+		// Let the removed replicas stop. The draft has a wait for this pause.
 		await waitVirtual(page, 6000);
+		// The last goal describes the cluster at the end, so slow down to pause before the manager has reacted.
+		await page.evaluate(() => window.swarmlab.speed(0.1));
 		await typeLine(page, 'fault power off wrk2');
 		await shows(page, 'mgr1', 'wrk2');
 		await expect.poll(() => page.locator('[role=tab][data-machine=wrk2]').getAttribute('aria-label')).not.toBe('wrk2');

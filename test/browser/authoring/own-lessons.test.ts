@@ -7,10 +7,10 @@ import { incident } from '../../../src/languages/en/incident.ts';
 import { stepFiles } from '../../../src/languages/en/step-files.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
-import { goTo, openLesson, press, runLine, says } from '../class/room.ts';
+import { openLesson, press, runLine, says } from '../class/room.ts';
 import { expectWorld } from '../saved-work/expect-world.ts';
 import { prompted, useSite } from '../support/site.ts';
-import { waitForPage } from '../support/waits.ts';
+import { waitForSession } from '../support/waits.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-own-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -96,7 +96,7 @@ it("applies a step's file edit, unless it conflicts with the learner's own edits
 	expect(await run("cat extra/ports.yaml; docker service ls --format '{{.Ports}}'")).toMatch(/6379:6379[^]*6379->6379/);
 
 	// The editor stays open in steps that edit a file, and closes in the first step, which doesn't.
-	expect(await page.locator('#editor').isVisible()).toBe(true);
+	await page.locator('#editor').waitFor();
 	for (const step of ['second', 'scale', 'deploy']) {
 		await page.locator('#lesson .back').click();
 		await page.waitForURL(`**/${step}`);
@@ -114,7 +114,7 @@ it('has a start page, contents, a search, and a page for each lesson with its pi
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Open a shop');
 	const picture = page.getByRole('img', { name: 'A small icon' });
 	await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(32);
-	await waitForPage(page);
+	await waitForSession(page);
 	await runLine(page, 'docker service create --name shop nginx');
 	await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
 	await site.picture(page, 'own-lesson');
@@ -126,13 +126,8 @@ it('has a start page, contents, a search, and a page for each lesson with its pi
 });
 
 it('obeys the keys `was`, `always`, `show="controls"`, `browser` and `staged`', async () => {
-	const page = await site.open('deep/down/index.html#/');
-	const open = async (path: string): Promise<void> => {
-		await goTo(page, '#/contents');
-		await page.locator('#lesson').waitFor({ state: 'hidden' });
-		await openLesson(page, path);
-	};
-	await open('stack-secret/peek');
+	const page = await site.open('deep/down/index.html#/lesson/stack-secret/peek');
+	const open = (path: string): Promise<void> => openLesson(page, path);
 	await says(page, '#lesson h1', 'Read the secret');
 
 	await open('stays-true/keep');

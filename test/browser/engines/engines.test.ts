@@ -123,8 +123,10 @@ async function takeMainPath(visitor: Visitor): Promise<void> {
 	await visitor.click('[role=tab][data-pane=web]');
 	await answers(visitor, countOf, '.web form .button').toBe(1);
 	await visitor.click('.web form .button');
+	// The pane sets the page's language when it starts to handle its links and forms.
 	const heading = (): string =>
-		document.querySelector<HTMLIFrameElement>('.web iframe')?.contentDocument?.querySelector('h1')?.textContent ?? '';
+		document.querySelector<HTMLIFrameElement>('.web iframe')?.contentDocument?.querySelector('html[lang] h1')
+			?.textContent ?? '';
 	await answers(visitor, heading).toBe('Poll');
 	await visitor.click('button', '.web iframe');
 	await answers(visitor, heading).toBe('Thank you');

@@ -91,6 +91,12 @@ async function connectTo(portFile: string, exitCode: () => number | null): Promi
 	}
 }
 
+interface Refusal {
+	/** The error's code in the WebDriver standard. */
+	error: string;
+	message: string;
+}
+
 interface Waiting {
 	resolve(value: unknown): void;
 	reject(error: Error): void;
@@ -140,15 +146,15 @@ class Marionette implements Connection {
 			if (start === 0 || this.received.length < end) return;
 			const message = JSON.parse(this.received.toString('utf8', start, end)) as unknown;
 			this.received = this.received.subarray(end);
-			if (Array.isArray(message)) this.settle(message as [1, number, { message: string } | null, unknown]);
+			if (Array.isArray(message)) this.settle(message as [1, number, Refusal | null, unknown]);
 			else this.greet();
 		}
 	}
 
-	private settle([, id, error, value]: [1, number, { message: string } | null, unknown]): void {
+	private settle([, id, error, value]: [1, number, Refusal | null, unknown]): void {
 		const waiting = this.waiting.get(id);
 		this.waiting.delete(id);
-		if (error) waiting?.reject(new Error(error.message));
+		if (error) waiting?.reject(new Error(`${error.error}: ${error.message}`));
 		else waiting?.resolve(value);
 	}
 

@@ -10,6 +10,7 @@ export interface Connection {
 }
 
 export type Command =
+	| 'SetTimeouts'
 	| 'Navigate'
 	| 'Refresh'
 	| 'ExecuteAsyncScript'
@@ -22,11 +23,15 @@ export type Command =
 /** The property that holds an element's ID in WebDriver messages. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 const ENTER = '\ue007';
+/** WebDriver's errors for an element that's covered, hidden or replaced. It hasn't clicked anything then. */
+const NOT_CLICKABLE = /^(element click intercepted|element not interactable|stale element reference)/;
 
 export class WebDriver implements Visitor {
 	constructor(private readonly connection: Connection) {}
 
 	async open(url: string): Promise<void> {
+		// By default, a script only gets 30 s.
+		await this.connection.send('SetTimeouts', { script: WAIT_TIMEOUT_MS });
 		await this.connection.send('Navigate', { url });
 	}
 
@@ -50,7 +55,7 @@ export class WebDriver implements Visitor {
 	async click(selector: string, frame?: string): Promise<void> {
 		if (frame !== undefined) await this.connection.send('SwitchToFrame', { id: await this.find(frame) });
 		try {
-			await this.connection.send('ElementClick', { id: (await this.find(selector))[ELEMENT] });
+			await vi.waitUntil(() => this.clickIfPossible(selector), { timeout: WAIT_TIMEOUT_MS });
 		} finally {
 			if (frame !== undefined) await this.connection.send('SwitchToFrame', { id: null });
 		}
@@ -72,6 +77,17 @@ export class WebDriver implements Visitor {
 
 	close(): Promise<void> {
 		return this.connection.close();
+	}
+
+	/** Returns false if the element can't be clicked yet. Unlike Playwright, WebDriver doesn't wait for that. */
+	private async clickIfPossible(selector: string): Promise<boolean> {
+		try {
+			await this.connection.send('ElementClick', { id: (await this.find(selector))[ELEMENT] });
+			return true;
+		} catch (error) {
+			if (NOT_CLICKABLE.test((error as Error).message)) return false;
+			throw error;
+		}
 	}
 
 	/** Finds an element, retrying until it exists, because parts of the page load lazily. */

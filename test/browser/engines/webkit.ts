@@ -59,6 +59,7 @@ async function freePort(): Promise<number> {
 
 /** Each WebDriver command's HTTP method and path, relative to the session's URL. */
 const PATHS: Record<Command, readonly [method: string, path: string]> = {
+	SetTimeouts: ['POST', 'timeouts'],
 	Navigate: ['POST', 'url'],
 	Refresh: ['POST', 'refresh'],
 	ExecuteAsyncScript: ['POST', 'execute/async'],

@@ -17,6 +17,7 @@ it('a built page loads public images and the clients of their databases', async 
 	expect((await loaded()).filter((name) => /^(catalog|redis)/.test(name))).toEqual([]);
 	await typeLine(page, 'docker run -d --name cache redis && docker exec cache redis-cli set a 7');
 	await shows(page, 'mgr1', /^OK$/m);
+	await prompted(page, 'mgr1');
 	await typeLine(page, 'clear; docker run -d --name db -e POSTGRES_PASSWORD=x postgres:16 && sleep 9');
 	await prompted(page, 'mgr1');
 	await typeLine(page, 'clear; docker exec db psql -U postgres -tAc "select 41 + 1"');

@@ -1,5 +1,5 @@
 // Tests that a lesson's page accepts typing before the app has loaded. No keystroke may be lost, duplicated or reordered.
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
@@ -10,6 +10,7 @@ import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 
 const LESSON = 'first-swarm.html';
+const MAX_TYPED = 240;
 const site = useSite().withoutMotion();
 
 /** A server for the built site, which delays the simulation's script until `release` is called. */
@@ -26,6 +27,7 @@ beforeAll(async () => {
 		};
 		if (path === '/blank')
 			response.writeHead(200, { 'content-type': 'text/html' }).end('<link rel="icon" href="data:,">');
+		else if (!statSync(join(DIST, path), { throwIfNoEntry: false })?.isFile()) response.writeHead(404).end();
 		else if (path.includes('/worker-')) void released.then(answer);
 		else answer();
 	}).listen(0, '127.0.0.1');
@@ -66,13 +68,14 @@ it.each(browsers('Chromium'))('runs what was typed while it was loading, in %s',
 		await visitor.type('\necho ');
 		await visitor.ask(paste, 'pasted-');
 		release();
-		// Keep typing while the live terminal takes over.
+		// Keep typing while the live terminal takes over, but no more than fits on the screen twice.
 		let typed = 'pasted-';
-		for (let n = 0; !(await visitor.ask(isLive)); n++) {
-			const word = `${n}.`;
-			await visitor.type(word);
-			typed += word;
+		while (typed.length < MAX_TYPED && !(await visitor.ask(isLive))) {
+			const digit = String(typed.length % 10);
+			await visitor.type(digit);
+			typed += digit;
 		}
+		await expect.poll(() => visitor.ask(isLive)).toBe(true);
 		expect(await visitor.ask(hasFocus)).toBe(true);
 		await visitor.type('end\n');
 		await expect.poll(() => visitor.ask(screen)).toMatch(/\$ echo .*\n[^$]*\n?root@mgr1 \$$/);

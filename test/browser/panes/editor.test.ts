@@ -30,7 +30,9 @@ describe('the editor', () => {
 
 		// The editor indents new lines and completes YAML keys.
 		await keyboard.type('services:\nsite:\nimage: nginx\ndepl');
-		await page.getByRole('option', { name: 'deploy' }).click();
+		// The list for an earlier letter stays until the next one is ready, but ignores clicks.
+		const completions = page.locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)');
+		await completions.getByRole('option', { name: 'deploy' }).click();
 		await keyboard.insertText('replicas: two');
 		await expect
 			.poll(() => problems.innerText())

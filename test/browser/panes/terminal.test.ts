@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
 import { PHONE, showPane, TABLET } from '../support/touch.ts';
-import { pauseClock, waitVirtual } from '../support/waits.ts';
+import { pauseClock, waitForLayout, waitVirtual } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -94,6 +94,7 @@ describe('typing', () => {
 		await shows(page, 'pi6', /docker swarm init$/);
 		await page.keyboard.press('Enter');
 		await shows(page, 'pi6', 'Swarm initialized');
+		await prompted(page, 'pi6');
 		await page.keyboard.type('docker service create --na');
 		await page.keyboard.press('Tab');
 		await shows(page, 'pi6', /docker service create --name$/);
@@ -213,7 +214,7 @@ it("a phone's input box offers completions and the learner's own commands as edi
 	await press('Tab');
 	await holds('whoami ');
 	await press(en.terminal.send);
-	await shows(page, 'pi6', /^root$/m);
+	await shows(page, 'pi6', /^root\nroot@pi6 \$$/m);
 	await field.fill('echo web＝5');
 	await press(en.terminal.fixPunctuation);
 	await holds('echo web=5');
@@ -245,10 +246,13 @@ it("a phone's card runs on one tap and shows its result, or opens its command fo
 	const card = cards.first().locator('> .body');
 	await prompted(page, 'mgr1');
 	await card.tap({ trial: true });
+	await waitForLayout(page);
 	const { y } = (await card.boundingBox())!;
 	await card.tap();
 	await cards.first().locator('.result').getByText('This node joined').waitFor();
 	expect((await card.boundingBox())!.y).toBe(y);
+	// A card only shrinks at an action that comes after its command has ended.
+	await cards.first().and(page.locator('[data-done]')).waitFor();
 
 	await cards.nth(1).getByRole('button', { name: en.command.edit }).tap();
 	await expect.poll(() => page.locator('.line textarea:focus').inputValue()).toMatch(/SWMTKN-1-\S+ \S+:2377$/);

@@ -140,10 +140,12 @@ describe('the browser', () => {
 		);
 		await page.locator('[role=tab][data-pane=web]').click();
 		await page.locator('.web form .button').click();
-		await frame(page).getByRole('button', { name: 'A' }).click();
+		// The pane sets the page's language when it starts to handle its links and forms.
+		const loaded = frame(page).locator('html[lang]');
+		await loaded.getByRole('button', { name: 'A' }).click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Thank you');
 		await expect.poll(() => page.locator('.web input').inputValue()).toBe('mgr1:8080/vote');
-		await frame(page).getByRole('link', { name: 'back' }).click();
+		await loaded.getByRole('link', { name: 'back' }).click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Poll');
 	});
 

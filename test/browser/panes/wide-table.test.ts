@@ -2,6 +2,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+import { pauseClock, waitForLayout } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
@@ -54,8 +55,8 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	expect(await page.locator('#terminal .leave').innerText()).toBe(en.terminal.leave);
 	const cue = page.locator('[data-way=right]');
 	expect(await cue.count()).toBe(0);
-	await page.evaluate(() => window.swarmlab.run('docker service create -d --name web ngnix'));
-	await typeLine(page, 'sleep 1; docker service ps --no-trunc web');
+	// The table gets a row with each restart, so one line fixes the moment at which it's printed.
+	await typeLine(page, 'docker service create -d --name web ngnix; sleep 2; clear; docker service ps --no-trunc web');
 	await expect.poll(() => cue.innerText()).toMatch(/ERROR.*Shift\+→/s);
 	await prompted(page, 'mgr1');
 	expect(await isInView(page, 'PORTS')).toBe(false);
@@ -67,6 +68,8 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	await expect.poll(() => scrolled(page)).toBe(0);
 	await shows(page, 'mgr1', /\$ x$/);
 	await page.keyboard.press('Backspace');
+	// The shell's echo scrolls to the cursor as well.
+	await prompted(page, 'mgr1');
 	await cue.click();
 	await expect.poll(() => isInView(page, 'ERROR')).toBe(true);
 	await page.keyboard.press('Shift+ArrowLeft');
@@ -76,6 +79,9 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	await expect.poll(() => scrolled(page)).toBe(100);
 
 	// The editor gives the terminal its height back. The prompt must stay in view when the window's height changes.
+	// The diagram's height follows its tasks, which keep failing until the clock is paused.
+	await pauseClock(page);
+	await waitForLayout(page);
 	const [terminal, diagram] = await Promise.all(
 		['#terminal .place', '#diagram'].map((pane) => page.locator(pane).boundingBox())
 	);
@@ -84,6 +90,7 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	await enterTerminal(page, 'mgr1');
 	await expect.poll(() => page.locator('#terminal .place').boundingBox()).toEqual(terminal);
 	expect(await page.locator('#diagram').boundingBox()).toMatchObject({ y: diagram!.y, height: diagram!.height });
+	await page.evaluate(() => window.swarmlab.play());
 	await typeLine(page, 'seq 30; docker node ls');
 	await expect.poll(() => isInView(page, 'MANAGER STATUS')).toBe(true);
 	await prompted(page, 'mgr1');
@@ -101,14 +108,16 @@ it("scrolls by touch in a phone's terminal, keeps the names in view, and says ho
 	await page.locator('#lesson .command .check').waitFor();
 	await page.locator('#lesson .all-output').tap();
 	await expect.poll(() => page.locator('[data-way=down]').innerText()).toMatch(/^\d+ more lines?$/);
-	expect(await isInView(page, 'Swarm initialized')).toBe(true);
+	await expect.poll(() => isInView(page, 'Swarm initialized')).toBe(true);
 	await page.locator('[data-way=down]').tap();
 	await page.locator('[data-way=down]').waitFor({ state: 'detached' });
 
 	await page.evaluate(() => window.swarmlab.type('clear; docker node ls\r'));
 	await expect.poll(() => isInView(page, 'Leader')).toBe(true);
 	await page.locator('[data-way=left]').tap();
-	await page.evaluate(() => window.swarmlab.type(' '));
+	await page.evaluate(() => window.swarmlab.type('x'));
+	// Wait for the echo, which would undo the swipe.
+	await shows(page, 'mgr1', /\$ x$/);
 	await expect.poll(() => page.locator('[data-way=right]').textContent()).toContain('AVAILABILITY');
 	expect(await page.locator('.kept-column').count()).toBe(0);
 	const { y } = (await page.locator('#terminal .place').boundingBox())!;
@@ -122,7 +131,7 @@ it("scrolls by touch in a phone's terminal, keeps the names in view, and says ho
 	await expect.poll(kept).toEqual(['HOSTNAME', 'mgr1']);
 
 	// An error message wraps even after a wide table, and the page warns about the full-width colon (：).
-	await page.evaluate(() => window.swarmlab.type('docker service create -p 7000：7000 nginx\r'));
+	await page.evaluate(() => window.swarmlab.type('\x15docker service create -p 7000：7000 nginx\r'));
 	await page.locator('.punctuation').waitFor();
 	await expect.poll(() => page.locator('.place > .terminal').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
 });
