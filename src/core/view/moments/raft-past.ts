@@ -110,6 +110,9 @@ export function roundOf(campaign: RoleChange, log: EventSource): Round {
 	const peers = unique([...peersAt(campaign, log).peers, ...requests.map(({ to }) => to)]).sort();
 	const unreached = peers.filter((name) => !requests.some(({ to, id }) => to === name && !dropped.has(id)));
 	const answers = votes.filter(({ reply, cause }) => reply && requests.some((request) => request.seq === cause));
-	const isOver = endedAt < Infinity || unreached.length + answers.length >= peers.length;
+	// An answer that's still on its way may decide the round.
+	const { granted = 1, rejected = 0 } = counts.at(-1) ?? {};
+	const arrivedOrLost = granted - 1 + rejected + answers.filter(({ id }) => dropped.has(id)).length;
+	const isOver = endedAt < Infinity || unreached.length + arrivedOrLost >= peers.length;
 	return { campaign, counts, peers, unreached, answers, isOver };
 }
