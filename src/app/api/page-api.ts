@@ -10,6 +10,11 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 		if (!app.session) throw new Error('swarmlab: no machines are running yet');
 		return app.session;
 	};
+	/** Like `session`, for a call that acts on the cluster. */
+	const scripted = (): Session => {
+		session().playback.noteScript();
+		return session();
+	};
 	const machine = (wanted: string | undefined): string => {
 		const { shape, terminals } = session();
 		const machines = shape?.machines ?? [];
@@ -51,13 +56,13 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const shown = () => app.lessonNav.watch ?? session();
 	window.swarmlab = {
 		ready,
-		run: (command, options) => inWorld(() => session().run(machine(options?.node), command)),
+		run: (command, options) => inWorld(() => scripted().run(machine(options?.node), command)),
 		type: (text, options) =>
 			inWorld(async () => {
 				const name = machine(options?.node);
 				session().terminals.show(name);
 				await tick();
-				session().terminals.screens.type(name, text);
+				scripted().terminals.screens.type(name, text);
 			}),
 		screen: (node) =>
 			isWaiting() || opening
@@ -65,7 +70,7 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 				: (app.lessonNav.watch?.screen(node) ?? session().terminals.screens.text(machine(node))),
 		fault: (text) =>
 			inWorld(async () => {
-				const { error } = await session().fault(text);
+				const { error } = await scripted().fault(text);
 				if (error !== undefined) throw new Error(error);
 			}),
 		pause: () => runInWorld(() => shown().playback.pause()),

@@ -15,6 +15,7 @@ const IGNORED: readonly CallName[] = [
 	'pause',
 	'setSpeed',
 	'setAttended',
+	'setSlowMotion',
 	'stepEvent',
 	'enterStep',
 	'lastAction'

@@ -31,7 +31,15 @@ type ListenerMethod = Exclude<keyof SourceListener, 'pulse'>;
  * Fire-and-forget calls. They resolve instead of rejecting when the host goes away, because no caller would handle the
  * rejection.
  */
-const UNAWAITED: readonly CallName[] = ['play', 'pause', 'setSpeed', 'setAttended', 'stepEvent', 'enterStep'];
+const UNAWAITED: readonly CallName[] = [
+	'play',
+	'pause',
+	'setSpeed',
+	'setAttended',
+	'setSlowMotion',
+	'stepEvent',
+	'enterStep'
+];
 const HOST_GONE_MESSAGE = 'The lab that was running this cluster has been closed or restarted.';
 
 /**
@@ -131,6 +139,8 @@ function hostSource(peers: Peers, source: Source, isResumed: boolean): Source {
 	}
 	async function answer(name: CallName, given: readonly unknown[], from = peers.id): Promise<unknown> {
 		if (name === 'start') return start(given);
+		// One lab's slow motion would hold up the others.
+		if (name === 'setSlowMotion') return undefined;
 		if (name === 'setSpeed') speedSetBy = from;
 		if (name === 'setAttended') {
 			if (given[0]) attended.add(from);

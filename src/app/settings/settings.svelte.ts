@@ -35,6 +35,7 @@ export class Settings {
 	private readonly coarsePointer = new MediaQuery('(pointer: coarse)');
 	singleKeys = $state(loadValue('keys', isBoolean) ?? true);
 	asText = $state(loadValue('text', isBoolean) ?? false);
+	hasSlowMotion = $state(loadValue('slow-motion', isBoolean) ?? true);
 	/** True in presentation mode, which enlarges everything for a projector. */
 	isPresenting = $state(isDeck(location.search));
 	/** The text size that is set for the learner's class, in percent. */
@@ -113,6 +114,11 @@ export class Settings {
 	setAsText(on: boolean): void {
 		this.asText = on;
 		saveValue('text', on);
+	}
+
+	setSlowMotion(on: boolean): void {
+		this.hasSlowMotion = on;
+		saveValue('slow-motion', on);
 	}
 
 	resize(sizes: Partial<Sizes>): void {

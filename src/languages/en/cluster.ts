@@ -15,6 +15,7 @@ import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
 import { rollout } from './cluster/rollout.ts';
 import { seenBy } from './cluster/seen-by.ts';
+import { slowMotion } from './cluster/slow-motion.ts';
 import { symptoms } from './cluster/symptoms.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
@@ -50,6 +51,7 @@ export const cluster = {
 	broken: brokenText,
 	events,
 	moments,
+	slowMotion,
 	symptoms,
 	/** Joins a sentence and its reason. The second part is left out if there's no room for it. */
 	because: (text: string, reason: string): [main: string, rest: string] => [text, ` because ${reason}`],

@@ -31,6 +31,8 @@ export interface Script {
 	key: string;
 	/** The trace event that explains the exchange. */
 	seq: number | undefined;
+	/** The candidate or the leader. */
+	machine?: string;
 	/** When the exchange began. Undefined for a moment of a story. */
 	at: number | undefined;
 	/** Alternative headings, longest first. */
@@ -53,7 +55,15 @@ export const scriptsOf = (view: RaftViewModel, now: number, texts: ClusterTexts)
 
 function scriptOf(exchange: Exchange, view: RaftViewModel, now: number, texts: ClusterTexts): Script {
 	const { type, machine, term, at, seq } = exchange;
-	const script: Script = { key: `${type} ${machine} ${term} ${at}`, seq, at, titles: [], lines: [], messages: [] };
+	const script: Script = {
+		key: `${type} ${machine} ${term} ${at}`,
+		seq,
+		machine,
+		at,
+		titles: [],
+		lines: [],
+		messages: []
+	};
 	if (type === 'election') addElection(script, exchange, view, now, texts);
 	else addRequest(script, exchange, texts);
 	if (type === 'change') addChange(script, exchange, view, now, texts);
@@ -166,7 +176,8 @@ function addChange(
 	}
 	const { needed } = view.quorum;
 	if (isCommitted) lines.push({ ...result, wordings: t.counts(have, needed), look: 'won' });
-	else if (isOpen || have >= needed) lines.push({ ...result, wordings: t.soFar(have, needed), look: 'pending' });
+	else if (have >= needed) lines.push({ ...result, wordings: t.unconfirmed, look: 'pending' });
+	else if (isOpen) lines.push({ ...result, wordings: t.soFar(have, needed), look: 'pending' });
 	else lines.push({ ...result, wordings: t.short(have, needed), look: 'failed' });
 }
 

@@ -16,6 +16,7 @@ import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
 import { rollout } from './cluster/rollout.ts';
 import { seenBy } from './cluster/seen-by.ts';
+import { slowMotion } from './cluster/slow-motion.ts';
 import { symptoms } from './cluster/symptoms.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
@@ -45,6 +46,7 @@ export const cluster: ClusterTexts = {
 	broken: brokenText,
 	events,
 	moments,
+	slowMotion,
 	symptoms,
 	because(text, reason) {
 		// A command comes before its result, unless it's so long that the result would be cut off.

@@ -1,5 +1,6 @@
 import type { Language } from '../../../core/locale/languages.ts';
 import type { StillOf } from '../../../core/view/moments/story.ts';
+import type { Beat } from '../../../core/view/slow-motion.ts';
 
 /**
  * The size at which a diagram is drawn: 'focus' is full size, 'peek' is a strip in Compare, and 'phone' is for narrow screens.
@@ -24,6 +25,8 @@ export interface DrawingProps<View> {
 	language: Language;
 	/** Set while `view` is a moment of a story. */
 	still?: StillOf<View> | undefined;
+	/** Set in the live picture. See `DiagramProps`. */
+	live?: { beat: Beat | undefined } | undefined;
 	/**
 	 * Called when an element is hovered or focused, with the sequence number of the trace event that explains it. Called
 	 * with undefined when the pointer or focus leaves.

@@ -110,6 +110,7 @@
 		return { parts, time: headline.is === 'event' ? headline.event.t : event.t, isOngoing };
 	});
 
+	let beat = $derived(session.playback.shownBeat);
 	let said = $derived.by((): Said | undefined => {
 		const { facts, selection } = session;
 		if (session.isCauseHidden) return undefined;
@@ -117,6 +118,11 @@
 			const [main, rest] = moments.parts(still.story.moments[still.index]!.statement, settings.language);
 			return { parts: [main, rest + texts.stop], time: still.t };
 		}
+		if (beat)
+			return {
+				parts: [texts.slowMotion.beat(beat), settings.hasTouch ? '' : texts.slowMotion.skips],
+				time: session.now
+			};
 		const { pinned, latest } = selection;
 		const chosen = pinned ?? (facts.pastView && latest?.t === facts.pastView.t ? latest : undefined);
 		return chosen ? { parts: withReason(chosen), time: chosen.t } : current;
@@ -165,7 +171,7 @@
 	<div class="told">
 		{#if said}
 			{const [main, rest] = $derived(reasonApart(said.parts, texts.because('', '')[1]))}
-			<Sentence {main} {rest} time={hasTime ? said.time : undefined} {age} />
+			<Sentence {main} {rest} time={hasTime ? said.time : undefined} age={beat ? settings.t.diagram.slowMotion : age} />
 			{#if !still && session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}

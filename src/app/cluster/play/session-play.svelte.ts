@@ -72,6 +72,10 @@ export class SessionPlay implements Play {
 		};
 	});
 
+	get isSlow(): boolean {
+		return this.session.playback.shownBeat !== undefined;
+	}
+
 	offers(kind: Move['kind']): boolean {
 		return this.offered[kind];
 	}

@@ -30,6 +30,7 @@
 	import { panelHeight } from './panel-height.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 	import PictureKeys from './PictureKeys.svelte';
+	import { playSlowMotion } from './slow-motion.svelte.ts';
 	import { VIEWPOINTS } from './lazy.ts';
 	import { highlightsFor } from '../../simulation/session/highlights.ts';
 	import { scrollToMark } from './scroll-to-mark.ts';
@@ -99,6 +100,8 @@
 	let before: DiagramName | undefined;
 	/** The name of the displayed diagram. It's undefined during the first render, which only creates the toolbar. */
 	let large = $derived((before = stepDrawn.current === lessonNav.step ? workspace.focus : before));
+
+	const live = playSlowMotion(() => ({ session, name: large, element: drawing, isWhole: !restricted }));
 
 	const place = new Size();
 	providePanelSizes(() => place);
@@ -243,6 +246,7 @@
 							canLook={hasBar}
 							form={settings.asText ? 'text' : 'full'}
 							{narrow}
+							{live}
 							{drawn}
 							{onmenu}
 						/>

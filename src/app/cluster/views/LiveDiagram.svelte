@@ -10,7 +10,7 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 
-	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onmenu'> {
+	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'live' | 'onmenu'> {
 		session: Session;
 		name: DiagramName;
 		drawn: DisplayedCluster;
@@ -21,7 +21,7 @@
 		canLook?: boolean;
 	}
 
-	let { session, name, form, narrow, drawn, canLook = false, onmenu }: Props = $props();
+	let { session, name, form, narrow, live, drawn, canLook = false, onmenu }: Props = $props();
 	const { settings, workspace, lessonNav } = useApp();
 	let Diagram = $derived(diagramComponent(name));
 	// Derive each prop separately, so that a clock tick or heartbeat only updates the parts that depend on it.
@@ -84,6 +84,7 @@
 		{beliefs}
 		{still}
 		{recent}
+		{live}
 		{subject}
 		{isAsked}
 		{hidesDiagnosis}

@@ -43,6 +43,9 @@
 			{t.extras[extra]}
 		</SwitchRow>
 	{/each}
+	<SwitchRow name="slow-motion" isOn={settings.hasSlowMotion} onchange={(on) => settings.setSlowMotion(on)}>
+		{t.slowMotion}
+	</SwitchRow>
 	<hr />
 {/if}
 {#if workspace.isQuiet}

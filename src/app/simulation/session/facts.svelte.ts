@@ -1,6 +1,7 @@
 import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
+import { reduceJourneys } from '../../../core/view/reducers/journeys.ts';
 import { reviveView } from '../../../core/view/revive.ts';
 import { RedrawThrottle } from '../../ui/dom/redraw-throttle.ts';
 import type { PastState } from '../worker/protocol.ts';
@@ -129,6 +130,13 @@ export class Facts {
 		if (events.length === 0) return;
 		this.hasChanges ||= !events.every(isNoise);
 		this.redraws.request(this.hasChanges);
+	}
+
+	/** Shows a request as pending, until the event with its outcome takes its place. */
+	addPending(request: Extract<SeenEvent, { type: 'journey' }>): void {
+		const { journeys, commands } = this.latest.cluster;
+		reduceJourneys(journeys, request, commands);
+		this.publish('traffic');
 	}
 
 	/**

@@ -1,3 +1,4 @@
+import type { Beat } from '../../../core/view/slow-motion.ts';
 import type { Call, Status } from '../worker/protocol.ts';
 
 const IDLE: Status = { now: 0, playing: false, speed: 1, waiting: false, read: [] };
@@ -19,6 +20,10 @@ export class Playback {
 	effectiveSpeed = $state(1);
 	/** Returns true if the current lesson step only needs time to pass. */
 	isStepWaiting = $state.raw<() => boolean>(() => false);
+	/** True from a script's call until the next key or click. Scripts don't wait for slow motion. */
+	isScripted = $state(false);
+	/** The beat of slow motion that the picture is playing. */
+	shownBeat = $state.raw<Beat>();
 	/** Called before the simulation is told to play, or to take one step. */
 	onAdvance = (): void => {};
 	/** The speed that the learner has chosen. */
@@ -63,6 +68,12 @@ export class Playback {
 	skipWait = async (): Promise<void> => {
 		if (!this.past()) await this.call('skipWait');
 	};
+
+	/** Turns slow motion off at once, because the script's own call follows before any effect runs. */
+	noteScript(): void {
+		if (!this.isScripted) void this.call('setSlowMotion', []);
+		this.isScripted = true;
+	}
 
 	play = (): void => {
 		const past = this.past();
@@ -146,7 +157,7 @@ export class Playback {
 
 	/** Marks playback as stopped after a crash or hang, when the worker may be unable to report that itself. */
 	halt(): void {
-		const { replaying: _, waits: __, ...status } = this.status;
+		const { replaying: _, waits: __, beat: ___, ...status } = this.status;
 		this.status = { ...status, playing: false };
 		this.tick();
 	}

@@ -607,6 +607,8 @@ export class Session {
 		for (const one of printed) this.terminals.outputs.add(one);
 		this.facts.apply(events, lesson);
 		this.selection.apply(events);
+		// In slow motion, the picture mustn't trail the line and the terminal.
+		if (status.beat ?? this.playback.status.beat) this.facts.flush();
 		this.playback.setStatus(status);
 		this.terminals.setReaders(status.read);
 		// Ignore `undo` commands during a replay, because they already took effect when they were recorded.

@@ -10,6 +10,8 @@ const WITHOUT_WORKER: Partial<Record<CallName, unknown>> = {
 	pause: undefined,
 	setSpeed: undefined,
 	setAttended: undefined,
+	setSlowMotion: undefined,
+	endBeat: undefined,
 	stepEvent: undefined,
 	enterStep: undefined
 };

@@ -24,6 +24,7 @@ import type { MachineInfo } from '../../../common/machine-info.ts';
 import type { WorldFactory, WorldApi } from './world-api.ts';
 import { playToStep, replay } from './fast-forward.ts';
 import { Pacer } from './pacer.ts';
+import type { Ending, Topic } from '../../../core/view/slow-motion.ts';
 import type { TestFootage, TestRecord } from './test-record.ts';
 import { TimeTravel } from './time-travel.ts';
 
@@ -65,6 +66,7 @@ export class Driver {
 		this.pacer.speed = start.speed;
 		this.pacer.playing = false;
 		this.pacer.detach();
+		this.pacer.slowMotion.setBudget(start.lesson !== undefined);
 		this.timeTravel.clear();
 		let factory: WorldFactory;
 		try {
@@ -76,7 +78,7 @@ export class Driver {
 		if (generation !== this.pacer.generation) return [];
 		const opened = this.pacer.guard(() => {
 			this.pacer.factory = factory;
-			const instance = this.pacer.createInstance({ listener: this.pacer.frames });
+			const instance = this.pacer.createInstance({ listener: this.pacer.slowMotion });
 			this.pacer.instance = instance;
 			return instance.world.machines.map(({ name, address, role }): MachineInfo => ({ name, address, role }));
 		});
@@ -110,6 +112,18 @@ export class Driver {
 	/** Suspends the simulation while the user is away. This isn't recorded, and doesn't affect the outcome. */
 	setAttended(isAttended: boolean): void {
 		this.pacer.setAttended(isAttended);
+	}
+
+	/** Chooses what's shown in slow motion. This isn't recorded, and doesn't affect the outcome. */
+	setSlowMotion(topics: readonly Topic[]): void {
+		const { slowMotion } = this.pacer;
+		slowMotion.topics = topics;
+		if (slowMotion.beat && !topics.includes(slowMotion.beat.topic)) this.endBeat(slowMotion.beat.id, 'dropped');
+	}
+
+	/** Lets time go on, unless the beat has already ended. */
+	endBeat(id: number, how: Ending): void {
+		if (this.pacer.slowMotion.beat?.id === id) this.pacer.endBeat(how);
 	}
 
 	stepEvent(): void {
@@ -176,13 +190,15 @@ export class Driver {
 				return;
 			}
 			case 'input':
+				this.pacer.endBeat('skipped');
 				this.pacer.applyInput((world) => world.terminal(message.machine).input(message.text));
 				this.pacer.finishEcho(message.machine);
 				return;
 			case 'resize':
-				this.pacer.applyInput((world) => world.terminal(message.machine).resize(message.columns, message.rows));
-				this.pacer.finishEcho(message.machine);
-				return;
+				return this.pacer.afterBeats(() => {
+					this.pacer.applyInput((world) => world.terminal(message.machine).resize(message.columns, message.rows));
+					this.pacer.finishEcho(message.machine);
+				});
 			default:
 				message satisfies never;
 		}
@@ -194,7 +210,10 @@ export class Driver {
 
 	/** Sends an HTTP request from the simulated browser. Resolves when it succeeds or fails in virtual time. */
 	browse(request: PageRequest): Promise<PageResult> {
-		return this.request((world, resolve) => world.browse(request, resolve));
+		return this.request((world, resolve) => {
+			this.pacer.slowMotion.beginAction();
+			world.browse(request, resolve);
+		});
 	}
 
 	/**
@@ -218,7 +237,7 @@ export class Driver {
 				this.pacer.pendingResults++;
 				submit(world, (result) => {
 					this.pacer.pendingResults--;
-					resolve(result);
+					this.pacer.slowMotion.afterArrival(() => resolve(result));
 				});
 				return true;
 			});
@@ -379,6 +398,8 @@ export class Driver {
 
 	/** Returns a hash of the whole trace. Identical runs have the same hash. */
 	hash(): string {
+		// A beat can be in the middle of a millisecond, where no replay stops.
+		this.pacer.endBeat('dropped');
 		return this.pacer.requireWorld().sim.trace.hash();
 	}
 

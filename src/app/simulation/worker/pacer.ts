@@ -1,10 +1,12 @@
 import type { LessonRunner, LessonState } from '../../../core/lesson/run/runner.ts';
 import type { TestActivity } from '../../../core/lesson/run/test-activity.ts';
+import type { Ending } from '../../../core/view/slow-motion.ts';
 import { hasFinishingCommand } from './finishing-commands.ts';
 import { FRAME_MS, FrameSender } from './frame-sender.ts';
 import type { Host } from './host.ts';
 import type { Status, Stopped } from './protocol.ts';
 import { WorldInstance } from './world-instance.ts';
+import { SlowMotion } from './slow-motion.ts';
 import { StallDetector } from './stall-detector.ts';
 import { waitsIn, type Waits } from '../../../core/lesson/guide/waits.ts';
 import { WaitSkip } from './waiting.ts';
@@ -27,6 +29,10 @@ const SKIP_STEP_MS = 50;
 const WAITS_MS = 500;
 /** How far a paused simulation may advance to finish echoing input, in virtual ms. */
 const ECHO_MS = 50;
+/** How far to run ahead after a beat, in virtual ms. The page then gets the next beat in the same frame, and nothing blinks. */
+const NEXT_BEAT_MS = 40;
+/** How far to run ahead when slow motion is skipped, so that a command has ended before the next key reaches its terminal. */
+const SKIPPED_MS = 400;
 export const SPEEDS = { least: 0.1, most: 100 } as const;
 
 /**
@@ -42,6 +48,8 @@ export class Pacer {
 	playing = false;
 	speed = 1;
 	readonly frames: FrameSender;
+	/** The main world's listener, which passes everything on to `frames`. */
+	readonly slowMotion: SlowMotion;
 	/** Set while a simulation is starting, including any replay or autoplayed steps. */
 	opening: Promise<unknown> | undefined;
 	replaying: { done: number; of: number } | undefined;
@@ -63,6 +71,8 @@ export class Pacer {
 	/** The cached result of `waitsIn`. */
 	private waits: { key: string; found: Waits } | undefined;
 	private cancelTick = (): void => {};
+	/** What waits for slow motion to end. */
+	private postponed: (() => void)[] = [];
 
 	/** @param onProgress called after the simulation has advanced */
 	constructor(
@@ -74,6 +84,7 @@ export class Pacer {
 			() => this.status(),
 			() => this.lessonState()
 		);
+		this.slowMotion = new SlowMotion(this.frames, () => host.clock());
 	}
 
 	get world(): WorldApi | undefined {
@@ -88,6 +99,8 @@ export class Pacer {
 	detach(): void {
 		this.instance?.setListener(undefined);
 		this.instance = this.skip = this.waits = undefined;
+		this.slowMotion.reset();
+		this.postponed = [];
 		this.pendingResults = 0;
 	}
 
@@ -99,7 +112,7 @@ export class Pacer {
 	}
 
 	pause(): void {
-		this.catchUp();
+		this.catchUpAtOnce();
 		this.skip = undefined;
 		this.playing = false;
 		this.frames.flush(true);
@@ -120,7 +133,7 @@ export class Pacer {
 	}
 
 	setSpeed(speed: number): void {
-		this.catchUp();
+		this.catchUpAtOnce();
 		this.speed = Math.min(SPEEDS.most, Math.max(SPEEDS.least, speed));
 		this.anchor();
 		this.tick();
@@ -128,7 +141,7 @@ export class Pacer {
 
 	/** Advances to the next non-routine event, but by at most one virtual minute. */
 	stepEvent(): void {
-		this.catchUp();
+		this.catchUpAtOnce();
 		this.playing = false;
 		this.guard(() => {
 			const sim = this.requireWorld().sim;
@@ -148,15 +161,20 @@ export class Pacer {
 	 */
 	async skipWait(): Promise<void> {
 		if (this.opening || this.skip || this.stopped) return;
+		if (this.slowMotion.beat) return this.endBeat('skipped');
 		const world = this.requireWorld();
 		const skip = (this.skip = new WaitSkip(world, this.lesson?.state));
 		/** Runs one time slice, and returns true if the wait is over. */
 		const slice = (): boolean => {
 			const begun = this.host.clock();
 			const shouldYield = (): boolean => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong();
-			while (!this.frames.isBehind() && !shouldYield() && world.sim.runUntil(world.sim.now + SKIP_STEP_MS, shouldYield))
+			while (
+				!this.frames.isBehind() &&
+				!shouldYield() &&
+				this.runToBeat(world, world.sim.now + SKIP_STEP_MS, shouldYield)
+			)
 				if (skip.isOver()) return true;
-			return skip.isOver();
+			return this.slowMotion.beat !== undefined || skip.isOver();
 		};
 		while (this.skip === skip) {
 			const isOver = this.guard(slice) !== false;
@@ -175,6 +193,7 @@ export class Pacer {
 	 */
 	async finishMillisecond(): Promise<void> {
 		for (;;) {
+			this.endBeat('dropped');
 			const { sim } = this.requireWorld();
 			if (this.guard(() => sim.runUntil(sim.now)) !== false || this.stopped) return;
 			await this.yieldToEventLoop();
@@ -186,10 +205,61 @@ export class Pacer {
 		const world = this.world;
 		if (!world || this.stopped) return;
 		const isCaughtUp = this.catchUp();
+		if (this.slowMotion.beat) return this.holdBeat();
 		if (isCaughtUp && this.playing) this.onProgress();
 		this.frames.flush(false);
 		if (this.stopped || !this.playing || this.isSuspended || this.frames.isBehind()) return;
 		this.scheduleTick(isCaughtUp ? Math.max(FRAME_MS / 2, this.untilNext(world)) : 0);
+	}
+
+	/** Shows the page the beat, and waits for the page to end it. */
+	private holdBeat(): void {
+		this.frames.flush(true);
+		this.cancelTick();
+		this.cancelTick = this.host.after(this.slowMotion.deadline - this.host.clock(), () => this.endBeat('played'));
+	}
+
+	/** Lets time go on, if slow motion holds it. */
+	endBeat(how: Ending): void {
+		const { world, slowMotion } = this;
+		if (!world || !slowMotion.beat) return;
+		if (how === 'played') slowMotion.release();
+		else slowMotion.skip();
+		const shouldYield = (): boolean => this.frames.outputIsLong();
+		const { sim } = world;
+		this.guard(() =>
+			how === 'played'
+				? this.runToBeat(world, sim.now + NEXT_BEAT_MS, shouldYield)
+				: sim.runUntil(sim.now + (how === 'skipped' ? SKIPPED_MS : 0), shouldYield)
+		);
+		this.anchor();
+		this.frames.flush(true);
+		this.scheduleTick(0);
+		if (!slowMotion.beat) for (const run of this.postponed.splice(0)) run();
+	}
+
+	/** Runs `run` now, or once slow motion has ended. It's for inputs that nobody has typed, which would otherwise end it. */
+	afterBeats(run: () => void): void {
+		this.catchUp();
+		if (!this.slowMotion.beat) return run();
+		this.postponed.push(run);
+		this.holdBeat();
+	}
+
+	/** Like `Sim.runUntil`, but also stops after a step that has reached a beat of slow motion. */
+	private runToBeat({ sim, view }: WorldApi, time: number, shouldYield: () => boolean): boolean {
+		const { slowMotion } = this;
+		const isSlow = slowMotion.topics.length > 0 && this.playing && this.speed <= 1 && !this.opening && !this.replaying;
+		if (!isSlow) return sim.runUntil(time, shouldYield);
+		for (let steps = 1; !slowMotion.beat && (sim.nextAt() ?? Infinity) <= time && slowMotion.step(sim, view); steps++)
+			if (steps % 64 === 0 && shouldYield()) return false;
+		return !slowMotion.beat && sim.runUntil(time);
+	}
+
+	/** Like `catchUp`, but doesn't stay at a beat. */
+	private catchUpAtOnce(): void {
+		this.catchUp();
+		this.endBeat('dropped');
 	}
 
 	/** Returns the real time, in ms, until the next simulation event or clock update. */
@@ -205,7 +275,7 @@ export class Pacer {
 	 */
 	private catchUp(): boolean {
 		const world = this.world;
-		if (!world || this.stopped) return true;
+		if (!world || this.stopped || this.slowMotion.beat) return true;
 		if (!this.playing || this.isSuspended || this.frames.isBehind() || world.sim.pendingModule) {
 			this.anchor();
 			return true;
@@ -214,7 +284,7 @@ export class Pacer {
 		const due = this.anchorNow + (begun - this.anchorWall) * this.speed;
 		const target = Math.max(world.sim.now, Math.floor(due));
 		const isReached = this.guard(() =>
-			world.sim.runUntil(target, () => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong())
+			this.runToBeat(world, target, () => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong())
 		);
 		if (isReached === false && due - world.sim.now > MAX_LAG_MS * this.speed) this.anchor();
 		return isReached !== false;
@@ -222,7 +292,7 @@ export class Pacer {
 
 	/** Applies an input to the simulation, and runs its immediate effects. */
 	applyInput<T>(what: (world: WorldApi) => T): T | undefined {
-		this.catchUp();
+		this.catchUpAtOnce();
 		const world = this.world;
 		if (!world || this.stopped) return undefined;
 		const result = this.guard(() => {
@@ -232,7 +302,7 @@ export class Pacer {
 			// External input isn't caused by any trace event.
 			world.sim.trace.cause = 0;
 			const value = what(world);
-			world.sim.runUntil(world.sim.now, shouldYield);
+			this.runToBeat(world, world.sim.now, shouldYield);
 			return value;
 		});
 		this.onProgress();
@@ -276,6 +346,7 @@ export class Pacer {
 			waiting: this.frames.isBehind(),
 			read: this.world?.machines.map(({ name }) => name).filter((name) => this.world?.terminal(name).isRead()) ?? [],
 			...(this.replaying ? { replaying: this.replaying } : this.world && { waits: this.waitsIn(this.world) }),
+			...(this.slowMotion.beat && { beat: this.slowMotion.beat }),
 			...(this.skip && { skipping: true }),
 			...(this.isSuspended && { resting: true }),
 			...(this.testing && { testing: this.testing })
@@ -288,9 +359,9 @@ export class Pacer {
 		return this.waits.found;
 	}
 
-	/** Returns the lesson's state, or undefined if the simulation has stopped. */
+	/** Returns the lesson's state, or undefined if the simulation has stopped, or the state is ahead of what the page knows. */
 	private lessonState(): LessonState | undefined {
-		return this.stopped ? undefined : this.lesson?.state;
+		return this.stopped || this.slowMotion.isKeepingBack ? undefined : this.lesson?.state;
 	}
 
 	anchor(): void {
@@ -345,6 +416,7 @@ export class Pacer {
 
 	fail(error: unknown, cause: Stopped['cause'] = 'error'): undefined {
 		this.playing = false;
+		this.slowMotion.release();
 		const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 		this.stopped = { at: this.world?.sim.now ?? 0, message, cause, hasPast: this.instance !== undefined };
 		this.frames.flush(true);

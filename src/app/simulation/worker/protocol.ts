@@ -5,6 +5,7 @@ import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { Driver } from './driver.ts';
 import type { Figures } from './figures.ts';
+import type { Beat } from '../../../core/view/slow-motion.ts';
 import type { Tools } from './tools/tools.ts';
 import type { Waits } from '../../../core/lesson/guide/waits.ts';
 
@@ -59,6 +60,8 @@ export interface Status {
 	read: readonly string[];
 	/** The operations that the learner may be waiting for. Not available for a real swarm. */
 	waits?: Waits;
+	/** Set while slow motion holds virtual time. */
+	beat?: Beat;
 	/** Set while a wait is being skipped. */
 	skipping?: true;
 	/** Set while the simulation is suspended because the user is away. `playing` may still be true. */

@@ -102,7 +102,7 @@ export class TimeTravel {
 		this.pacer.detach();
 		this.others = [];
 		this.pacer.frames.clear(world.inputs.length);
-		instance.setListener(this.pacer.frames);
+		instance.setListener(this.pacer.slowMotion);
 		this.pacer.instance = instance;
 		this.pacer.anchor();
 		this.follow();

@@ -60,7 +60,7 @@ const machinesOn = (hops: readonly Hop[]): string[] =>
 	unique(hops.flatMap(({ from, to }) => [from.machine, to?.machine ?? ''])).filter((name) => name !== '');
 
 /** Returns a request as it was after the hop `index` of its path, when nothing was known about its outcome. */
-function upTo(index: number, journey: EventOf<'journey'>): EventOf<'journey'> {
+export function upTo(index: number, journey: EventOf<'journey'>): EventOf<'journey'> {
 	const hops = pathOf(journey)
 		.slice(0, index + 1)
 		.map((hop): Hop => ({ ...hop, status: 0, isAnswered: false }));

@@ -191,6 +191,7 @@ export const raft = {
 			needed > 1
 				? [`${have} copies, ${needed} needed: done`, `${have} copies: done`, 'Done']
 				: ['It takes effect at once', 'Takes effect', 'Done'],
+		unconfirmed: ['Waits for a majority to confirm', 'Waits for answers', 'Waits'],
 		soFar: (have: number, needed: number): string[] => [
 			`${have} so far, ${needed} needed: not yet`,
 			`${have} so far, needs ${needed}`,

@@ -19,6 +19,7 @@ export const diagrams = {
 		asText: 'Show as text',
 		more: 'More',
 		moreTitle: 'More diagrams and tools',
+		slowMotion: 'Slow motion',
 		extras: {
 			log: "Raft's log",
 			beliefs: 'What each manager knows',

@@ -143,6 +143,7 @@ export const raft: ClusterTexts['raft'] = {
 		has: ['也记下变更', '也记下变更', '记下'],
 		counts: (have, needed) =>
 			needed > 1 ? [`${have} 个已记下，过半，变更生效`, '已过半，生效', '生效'] : ['变更立即生效', '变更生效', '生效'],
+		unconfirmed: ['等待过半的节点确认', '等待确认', '等待'],
 		soFar: (have, needed) => [`${have} 个已记下，需要 ${needed} 个`, '还没过半', '等待'],
 		short: (have, needed) => [`只有 ${have} 个记下，需要 ${needed} 个`, '未过半，未生效', '未生效'],
 		brief: { 'no answer': '在吗？', term: '新任期', log: '日志', entry: '记下', heartbeat: '心跳', 'vote?': '拉票' },

@@ -17,6 +17,7 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'explanation
 		asText: '文字版',
 		more: '更多',
 		moreTitle: '更多图示和工具',
+		slowMotion: '慢动作',
 		extras: { log: 'Raft 日志', beliefs: '各管理节点的视角', images: '各节点上的镜像' },
 		withNews: (name) => `${name}，有新动态`
 	},

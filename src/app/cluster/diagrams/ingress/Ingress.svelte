@@ -22,6 +22,7 @@
 		language,
 		machines,
 		still,
+		live,
 		subject,
 		isAsked = false,
 		hidesDiagnosis = false,
@@ -38,7 +39,7 @@
 	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
 	let view = $derived.by(() => {
 		void second;
-		const wanted = chosen?.when === when() ? chosen.key : undefined;
+		const wanted = !live?.beat && chosen?.when === when() ? chosen.key : undefined;
 		const cluster = veiledView(source.cluster, isAsked || hidesDiagnosis);
 		return ingressView(cluster, shapesOf(machines), wanted, { subject, isAsked, hidesDiagnosis });
 	});
@@ -62,6 +63,7 @@
 			{playing}
 			{size}
 			{language}
+			{live}
 			still={size === 'peek' ? undefined : moment}
 			onfocus={onpick}
 			{onmenu}

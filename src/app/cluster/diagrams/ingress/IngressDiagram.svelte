@@ -38,7 +38,7 @@
 	/** The dial's height, and the least height of a diagram that has one, in px. */
 	const DIAL = { height: 42, from: 150 };
 
-	let { view, now, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
+	let { view, now, speed, playing, size, language, still, live, onfocus, onmenu, onshow }: Props = $props();
 	const uid = $props.id();
 	// svelte-ignore state_referenced_locally
 	const space = new RowSpace(size, () => (still?.frames ?? [view]).map(({ replicas }) => replicas));
@@ -83,7 +83,7 @@
 
 	/** Returns the port whose next turn is shown: the one that's pointed at, or else that of the learner's last request. */
 	function turnOf(control: string): { port: PlacedStop; task: PlacedStop } | undefined {
-		if (still) return undefined;
+		if (still || live?.beat) return undefined;
 		const port =
 			ports.find((one) => keyOf(one) === control) ??
 			ports.find(({ stop }) => stop.isChosen && flight?.by === 'command');
@@ -167,6 +167,7 @@
 				{#if flight}<IngressRequest
 						{flight}
 						hops={layout.hops}
+						beat={live?.beat?.topic === 'request' ? live.beat : undefined}
 						moment={still?.moments[still.index]}
 						moves={moves && (playing || still !== undefined)}
 					/>{/if}

@@ -1,12 +1,15 @@
 <!--
 	@component Draws a request's path, and animates a dot along it and back. In a story, the dot only makes the moment's own
-	part of the way.
+	part of the way. In slow motion, the path grows behind the request.
 -->
 <script lang="ts">
 	import { easeLinear, easeSinInOut } from 'd3';
 	import { untrack } from 'svelte';
 	import type { IngressRequest } from '../../../../core/view/ingress/ingress.ts';
+	import { pathOf } from '../../../../core/view/ingress/port-requests.ts';
 	import type { Moment } from '../../../../core/view/moments/story.ts';
+	import type { TripBeat } from '../../../../core/view/slow-motion.ts';
+	import Traveller from '../glyphs/Traveller.svelte';
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
 	import { CROSS, type PlacedHop } from './links.ts';
@@ -16,16 +19,21 @@
 		hops: readonly PlacedHop[];
 		moment: Moment | undefined;
 		moves: boolean;
+		beat?: TripBeat | undefined;
 	}
 
-	let { flight, hops, moment, moves }: Props = $props();
+	let { flight, hops, moment, moves, beat }: Props = $props();
 	let root: SVGGElement;
 	let dot = $state.raw<{ x: number; y: number; isReply: boolean } | undefined>();
 	let stop: (() => void) | undefined;
 	let stressed = $derived(moment?.hop?.standsOut ? moment.hop.index : undefined);
 	let key = $derived(`${flight.key} ${moment && (moment.hop ? stressed : 'answer')}`);
 	let endedAt = $derived(flight.t);
-	let mayMove = $derived(moves);
+	let trip = $derived(beat?.journey.seq === flight.event.seq ? beat : undefined);
+	/** The sequence number of the last request that has travelled in slow motion, and so needs no dot afterwards. */
+	let travelled = $state<number>();
+	$effect(() => void (trip && (travelled = trip.journey.seq)));
+	let mayMove = $derived(moves && !trip && travelled !== flight.event.seq);
 
 	function rest(): void {
 		stop?.();
@@ -78,7 +86,17 @@
 	]}
 	bind:this={root}
 >
-	{#each hops as { d, end, endsAt, hasFailed, hasWall }, i (i)}
+	{#if trip}
+		{#key trip.id}
+			<Traveller
+				paths={hops.map(({ d }) => d)}
+				returns={pathOf(trip.journey).map(({ isAnswered }) => isAnswered)}
+				ms={trip.ms}
+				sign={String(trip.nth)}
+			/>
+		{/key}
+	{/if}
+	{#each trip ? [] : hops as { d, end, endsAt, hasFailed, hasWall }, i (i)}
 		{#if flight.isKept}<path class="pipe" {d} />{/if}
 		<path class={['there', { stressed: i === stressed }]} {d} data-hop={i + 1} />
 		<g transform={translate(end)}>

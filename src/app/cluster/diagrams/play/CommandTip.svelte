@@ -39,6 +39,7 @@
 	{id}
 	class="tip"
 	role="tooltip"
+	style:opacity={play.isSlow ? 0 : undefined}
 	style:left="{middle * zoom}px"
 	style:top="{(isAbove ? at.y - 6 : at.y + at.height + 6) * zoom}px"
 	style:max-width="{width * zoom - 12}px"

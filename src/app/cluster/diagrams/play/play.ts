@@ -42,6 +42,8 @@ export interface Play {
 	/** Undefined on a page without terminals. */
 	preview?(move: Move): Preview;
 	make(move: Move): void;
+	/** True while slow motion plays. A control's tip would cover what travels. */
+	readonly isSlow?: boolean;
 	/** True if every power switch is visible at rest. */
 	readonly showsSwitches?: boolean;
 	/** True if the rows fill the height on a phone too, so that they don't move when their tasks need more room. */

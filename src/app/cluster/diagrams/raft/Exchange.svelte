@@ -1,12 +1,15 @@
 <!--
-	@component Draws one exchange between managers. It really takes a few milliseconds, so its columns appear one after the
-	other.
+	@component Draws one exchange between managers. It really takes a few milliseconds. So it's only drawn as far as slow
+	motion has got, or else its columns appear one after the other.
 -->
 <script lang="ts">
 	import { fromAction } from 'svelte/attachments';
+	import type { RaftBeat } from '../../../../core/view/slow-motion.ts';
 	import Labels from '../glyphs/Labels.svelte';
+	import Traveller from '../glyphs/Traveller.svelte';
 	import { straight } from '../layout/paths.ts';
 	import { appear, draw, TIMES, translate } from '../motion.ts';
+	import { atBeat } from './exchange-beat.ts';
 	import type { PlacedExchange, Way } from './exchange-layout.ts';
 
 	interface Props {
@@ -14,9 +17,15 @@
 		moves: boolean;
 		/** The real ms between one column and the next. */
 		pace: number;
+		beat?: RaftBeat | undefined;
 	}
 
-	let { exchange, moves, pace }: Props = $props();
+	let { exchange, moves, pace, beat }: Props = $props();
+	let { ways, bubbles, travelling } = $derived(beat ? atBeat(exchange, beat) : { ...exchange, travelling: [] });
+	/** The ways that a message has travelled along. They're already drawn when it arrives. */
+	const travelled = new Set<string>();
+	$effect(() => travelling.forEach(({ key }) => travelled.add(key)));
+	const SIGNS = { plain: '?', lost: '?', yes: '✓', no: '✗' };
 
 	function headingOf({ points }: Way): number {
 		const [from, to] = points.slice(-2);
@@ -25,21 +34,22 @@
 </script>
 
 <g class="exchange" aria-hidden="true">
-	{#each exchange.ways as way (way.key)}
+	{#each ways as way (way.key)}
 		{const { look, to, from } = $derived(way.message)}
 		{const delay = $derived(Math.max(0, to.column - 1) * pace)}
+		{const isNew = $derived(moves && !travelled.has(way.key))}
 		<g class={look} data-message="{from.machine} {to.machine} {look}">
 			{#if look === 'lost'}
-				<path class="way" d={straight(way.points)} {@attach fromAction(appear, () => ({ moves, delay }))} />
+				<path class="way" d={straight(way.points)} {@attach fromAction(appear, () => ({ moves: isNew, delay }))} />
 			{:else}
 				<path
 					class="way"
 					d={straight(way.points)}
 					pathLength="1"
-					{@attach fromAction(draw, () => ({ moves, delay }))}
+					{@attach fromAction(draw, () => ({ moves: isNew, delay }))}
 				/>
 			{/if}
-			<g {@attach fromAction(appear, () => ({ moves, delay: delay + TIMES.hop / 2 }))}>
+			<g {@attach fromAction(appear, () => ({ moves: isNew, delay: delay + TIMES.hop / 2 }))}>
 				<path
 					class="end"
 					transform="{translate(way.points.at(-1)!)} rotate({headingOf(way)})"
@@ -48,10 +58,19 @@
 			</g>
 		</g>
 	{/each}
-	{#each exchange.bubbles as { key, look, column, label, x, y, width, height } (key)}
+	{#each bubbles as { key, look, column, label, x, y, width, height } (key)}
 		<g class={look} data-bubble={key} {@attach fromAction(appear, () => ({ moves, delay: column * pace }))}>
 			<rect {x} {y} {width} {height} rx={height / 2} />
 			<Labels labels={[label]} />
+		</g>
+	{/each}
+	{#each travelling as { key, points, message: { look } } (key)}
+		<g class={look === 'lost' ? 'plain' : look}>
+			<Traveller
+				paths={[straight(points)!]}
+				ms={beat?.ms ?? 0}
+				sign={beat?.topic === 'change' && beat.is === 'ask' ? '+' : SIGNS[look]}
+			/>
 		</g>
 	{/each}
 </g>

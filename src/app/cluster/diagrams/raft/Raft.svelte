@@ -22,6 +22,7 @@
 		log = false,
 		beliefs = false,
 		still,
+		live,
 		subject,
 		isAsked,
 		hidesDiagnosis,
@@ -52,6 +53,7 @@
 		<RaftDiagram
 			view={moment ? moment.frames[moment.index]! : view}
 			still={moment}
+			{live}
 			{subject}
 			{isAsked}
 			{hidesDiagnosis}

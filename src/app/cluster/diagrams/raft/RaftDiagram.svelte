@@ -35,7 +35,7 @@
 
 	/** An exchange is played if it's younger than this many virtual ms, also if the view has only just opened for it. */
 	const FRESH_MS = 2000;
-	/** The real ms between two columns of an exchange. */
+	/** The real ms between two columns of an exchange that's acted out, as in a film. */
 	const PACE_MS = 450;
 
 	let {
@@ -48,6 +48,7 @@
 		log = false,
 		beliefs = false,
 		still,
+		live,
 		isAsked = false,
 		hidesDiagnosis = false,
 		subject,
@@ -60,6 +61,7 @@
 	let texts = $derived(CLUSTER_TEXTS[language]);
 	let t = $derived(texts.raft);
 	let moment = $derived(still?.moments[still.index]);
+	let beat = $derived(live?.beat);
 	let moves = $derived(space.moves(speed));
 	let textNow = $derived(moment ? moment.at.t : playing ? Math.max(view.now, coarseTime(now, speed)) : now);
 	/** The bars move ten times a second, which is less than a pixel at a time. */
@@ -143,7 +145,8 @@
 			<Exchange
 				{exchange}
 				moves={still ? moves : isFresh && space.motion.canAnimate(speed)}
-				pace={still ? 0 : PACE_MS}
+				pace={still || live ? 0 : PACE_MS}
+				beat={beat?.topic !== 'request' && beat?.machine === exchange.script.machine ? beat : undefined}
 			/>
 		{/each}
 		{#if layout.log}<RaftLog

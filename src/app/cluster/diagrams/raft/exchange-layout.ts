@@ -49,7 +49,7 @@ const DETAILS: readonly Detail[] = [
 ];
 
 /** How far a message runs into a bubble before it turns, and the least room for an arrow or between two bubbles. */
-const ROOM = { trunk: 9, arrow: 13, between: 6, spread: 26 };
+const ROOM = { trunk: 9, arrow: 13, between: 6, spread: 90 };
 /** A lost message ends this far before a split, so that each side has its own cross. */
 const BEFORE_SPLIT = 5;
 

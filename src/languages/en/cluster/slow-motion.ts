@@ -1,0 +1,21 @@
+import type { Scene } from '../../../core/view/slow-motion.ts';
+import { addressOf } from '../../../core/view/ingress/standing-requests.ts';
+import { list } from './phrases.ts';
+
+/** What the explanation line says while slow motion holds time. */
+export const slowMotion = {
+	skips: ' · any key skips it',
+	beat(scene: Scene): string {
+		if (scene.is === 'trip')
+			return `${scene.nth > 1 ? `Request ${scene.nth}` : 'Your request'} goes to ${addressOf(scene.journey)}`;
+		const { machine, topic } = scene;
+		if (scene.is === 'timeout') return `${machine} hasn't heard from a leader, so it becomes a candidate`;
+		if (scene.is === 'ask')
+			return topic === 'election'
+				? `${machine} asks the other managers for their votes`
+				: `${machine} sends the change to the other managers`;
+		return topic === 'election'
+			? `${list(scene.from)}'s answer goes back to ${machine}`
+			: `${machine} waits until a majority has confirmed the change`;
+	}
+};

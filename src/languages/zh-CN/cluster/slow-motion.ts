@@ -1,0 +1,17 @@
+import { addressOf } from '../../../core/view/ingress/standing-requests.ts';
+import type { slowMotion as english } from '../../en/cluster/slow-motion.ts';
+
+export const slowMotion: typeof english = {
+	skips: ' · 按任意键跳过',
+	beat(scene) {
+		if (scene.is === 'trip')
+			return `${scene.nth > 1 ? `第 ${scene.nth} 个请求` : '你的请求'}发往 ${addressOf(scene.journey)}`;
+		const { machine, topic } = scene;
+		if (scene.is === 'timeout') return `${machine} 一直没收到领导者的消息，于是成为候选者`;
+		if (scene.is === 'ask')
+			return topic === 'election' ? `${machine} 请其他管理节点投票` : `${machine} 把这项变更发给其他管理节点`;
+		return topic === 'election'
+			? `${scene.from.join('、')} 的答复正在返回 ${machine}`
+			: `${machine} 正在等待多数管理节点确认这项变更`;
+	}
+};
