@@ -148,17 +148,25 @@ export async function openRoom(site: Site, ...options: string[]): Promise<Room> 
 	return room;
 }
 
-/** Opens the teacher's page, and waits until it has the class from the server, which would overwrite earlier changes. */
+/** Opens the teacher's page, and waits until it has the class from the server. */
 export async function openClassPage(room: Room): Promise<Page> {
 	const teacher = await visit(await room.computer(), room.server.teacher);
 	await says(teacher, 'h1', 'Networks');
 	return teacher;
 }
 
-/** Gives the class the plan for 90 minutes, and returns the teacher's page. */
+/** Gives the class the plan for 90 minutes, before the server's first answer has arrived. Returns the teacher's page. */
 export async function adoptPlan(room: Room): Promise<Page> {
-	const teacher = await openClassPage(room);
+	const computer = await room.computer();
+	let answer = (): void => {};
+	const isAnswered = new Promise<void>((resolve) => (answer = resolve));
+	await computer.route('**/results?*', (route) => isAnswered.then(() => route.fallback()));
+	const teacher = await visit(computer, room.server.teacher);
 	await teacher.getByRole('link', { name: 'Swarm in 90 minutes' }).click();
+	// The class's own plan would overwrite the new one.
+	await teacher.getByRole('button', { name: classTexts.ready.adopt, disabled: true }).waitFor();
+	answer();
+	await computer.unrouteAll({ behavior: 'wait' });
 	await press(teacher, classTexts.ready.adopt);
 	await expect.poll(async () => (await fetch(`${room.server.base}news`)).text()).toContain('90-minutes');
 	return teacher;

@@ -39,7 +39,13 @@
 		<h1 tabindex="-1" {@attach (title) => title.focus()}>{plan.title}</h1>
 		<div class="buttons on-screen">
 			<a class="button ghost" href={writeRoute({ page: 'class' })}>{t.back}</a>
-			<button class="button" onclick={() => (wouldReplace ? (isAsking = true) : adopt())}>{t.adopt}</button>
+			<button
+				class="button"
+				disabled={roster.isAwaitingPlan}
+				onclick={() => (wouldReplace ? (isAsking = true) : adopt())}
+			>
+				{t.adopt}
+			</button>
 			<button class="button primary" onclick={() => print()}>{t.print}</button>
 		</div>
 	</header>

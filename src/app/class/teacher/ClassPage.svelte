@@ -127,7 +127,10 @@
 		</div>
 		<div class="acts">
 			{#each PANELS as one (one)}
-				<button class="button" aria-expanded={panel === one} onclick={() => toggle(one)}>{titles[one]}</button>
+				{const disabled = $derived(roster.isAwaitingPlan && (one === 'link' || one === 'homework'))}
+				<button class="button" {disabled} aria-expanded={panel === one} onclick={() => toggle(one)}>
+					{titles[one]}
+				</button>
 			{/each}
 			<button class="button" onclick={openProjector}>{t.projector}</button>
 			{#if standings.length + absent.length > 0}

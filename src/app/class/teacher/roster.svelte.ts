@@ -48,6 +48,9 @@ class Roster {
 	reading = $state.raw<{ done: number; of: number } | undefined>();
 	/** The class settings that are encoded in the class link. */
 	plan = $state.raw<ClassPlan>(readPlan(loadValue('class', isText) ?? '') ?? NO_CLASS);
+	private hasLivePlan = $state(false);
+	/** True until a live class has sent its plan, which would overwrite any change that's made before. */
+	readonly isAwaitingPlan = $derived(Boolean(liveClass) && !this.hasLivePlan && LIVE.loaded?.teaching.secret !== '');
 	/** The class links of homework that has ended or been replaced, newest first. */
 	private ended = $state.raw<readonly string[]>(liveClass ? [] : savedEarlier());
 	/** All homework that the teacher has set for this class, newest first. */
@@ -95,6 +98,7 @@ class Roster {
 
 	receivePlan(link: string): void {
 		this.plan = readPlan(link) ?? this.plan;
+		this.hasLivePlan = true;
 	}
 
 	/** Exchanges changes with a live class's file. */
