@@ -44,12 +44,14 @@ export function actionWordings(
 	const ended = action.effects.flatMap((effect) =>
 		effect.type === 'journey' && effect.count > 0 ? summarizeRequest(effect) : []
 	);
+	const addresses = new Set(ended.map(({ address }) => address));
 	const textOf = (effect: Effect): string => {
 		// A firewall's rules are for Ingress to draw, because they change, and may be withheld.
 		if (effect.type === 'net.firewall') return ingress.access.changed(guarded);
 		if (effect.type === 'journey') {
 			const { address } = summarizeRequest(effect);
 			const [first, second] = ended.filter((one) => one.address === address);
+			if (addresses.size > 1) return ingress.sentTo(addresses.size);
 			if (second) return ingress.sentSeveral(address);
 			return first && tellsOutcome && !hidesWhy ? t.ended(first) : t.sent(address);
 		}

@@ -41,7 +41,7 @@ export function firewallKeys({ stages }: IngressViewModel, { access }: ClusterTe
 
 /** Builds the text alternative of the Ingress diagram. */
 export function ingressText(view: IngressViewModel, language: Language, { now = 0 } = {}): TextAlternative {
-	const { ingress: texts, clock, space, comma, stop } = CLUSTER_TEXTS[language];
+	const { ingress: texts, replicas, clock, space, comma, stop } = CLUSTER_TEXTS[language];
 	const { table } = texts;
 	const isShared = (port: number): boolean => view.ports.filter((one) => one.port === port).length > 1;
 	const tables: TextTable[] = [
@@ -103,7 +103,11 @@ export function ingressText(view: IngressViewModel, language: Language, { now = 
 			head: table.answerHead,
 			rows: view.stages
 				.flatMap(({ kind, stops }) => stops.filter(({ count }) => kind === 'tasks' && count > 0))
-				.map(({ key, name, machine, count, task }) => ({ key, cells: [name, machine, String(count)], seq: task?.seq }))
+				.map(({ key, name, container, machine, count, task }) => ({
+					key: task?.id ?? key,
+					cells: [container ? `${name} (${container})` : name, machine, String(count)],
+					seq: task?.seq
+				}))
 		}
 	];
 	const story = view.flight && describeRequest(view.flight, language);
@@ -116,6 +120,7 @@ export function ingressText(view: IngressViewModel, language: Language, { now = 
 		...(isUnpublished ? [texts.notPublished(port!)] : view.ports.length > 0 ? [] : [texts.nothingPublished]),
 		...portSentences(view, language),
 		...(pending.length > 0 ? [texts.pending(pending) + stop] : []),
+		...view.ruled.map(replicas.rulesSentence),
 		...(view.starting.length > 0 ? [texts.starting(view.starting)] : []),
 		...firewallKeys(view, texts),
 		...(view.requests > 0 ? [texts.total(view.requests, view.failures)] : []),

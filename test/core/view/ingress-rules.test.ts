@@ -155,3 +155,57 @@ test("a request that's hanging hasn't succeeded", () => {
 test('a page with the wrong content is not called a failed request', () => {
 	expect(statusOf(site().do('visitors 8080 --expect 555-0142', 5))).toBe('10 of 10 requests got the wrong page');
 });
+
+test.each(['wrk1', 'wrk2'])(
+	'nothing leads into %s once Docker has stopped there, before the managers notice',
+	(node) => {
+		const story = site().do('visitors 8080', 20).do(`fault stop ${node}`, 1);
+		for (let i = 0; i < 10; i++) {
+			const { flight, traffic, stages } = shown(story.do('true', 2));
+			const dead = stages.flatMap(({ stops }) => stops.filter(({ machine }) => machine === node).map(({ key }) => key));
+			expect(traffic.filter(({ to }) => dead.includes(to))).toEqual([]);
+			expect(flight!.path.filter(({ to, isAnswered }) => isAnswered && to?.machine === node)).toEqual([]);
+		}
+	}
+);
+
+test("a replacement doesn't inherit its slot's count, and a summary tells namesakes apart", () => {
+	const story = site().do('visitors 8080', 20).do('fault kill task web.1', 3);
+	const counts = shown(story)
+		.stages.at(-1)!
+		.stops.map(({ name, count }) => [name, count > 0]);
+	expect(Object.fromEntries(counts)).toEqual({ 'web.1': false, 'web.2': true });
+	const global = Story.swarm(1, 1).do(`${CREATE} web -p 8080:80 --mode global nginx`).do(FOUR_REQUESTS, 2);
+	expect(
+		shown(global)
+			.burst!.answers.map(({ by }) => by)
+			.sort()
+	).toEqual(['web (mgr1)', 'web (wrk1)']);
+});
+
+test("the picture doesn't show a failed visit once the strip says that the site is working again", () => {
+	const story = site().do('visitors mgr1:8080 --timeout 1s', 10).do('fault block wrk1 4789', 0);
+	story.do('fault block wrk2 4789', 5).do('fault heal', 0).do('docker service scale -d web=0', 10);
+	story.do('docker service scale -d web=1', 0);
+	const seen = new Set<string>();
+	for (let i = 0; i < 40; i++)
+		seen.add(
+			`${statusOf(story.do('true', 0.25)).split(' ')[0]} ${shown(story).flight?.failure ? 'failed' : 'answered'}`
+		);
+	expect(seen).toContain('Failing failed');
+	expect(seen).toContain('Working answered');
+	expect(seen).not.toContain('Working failed');
+});
+
+test('only a machine with a firewall has one in front of its port', () => {
+	const story = site().do(FIREWALL, 1).do('ufw allow 4789/udp', 1).do(`${CREATE} db -p 6379:6379 redis`);
+	const { stops } = shown(story, { subject: { ...NO_SUBJECT, ports: [6379] } }).stages[0]!;
+	expect(stops.filter(({ gate }) => gate).map(({ machine }) => machine)).toEqual(['wrk2']);
+});
+
+test('the last action names the requests of a loop once', () => {
+	const { view, sim } = site().do('for node in mgr1 wrk1 wrk2; do curl $node:8080; done', 1).world;
+	expect(actionWordings(lastActionIn(view, sim.now)!, sim.now, 'en')).toEqual([
+		'Just now: You sent requests to 3 addresses'
+	]);
+});

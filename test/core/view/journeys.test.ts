@@ -88,7 +88,7 @@ test('connections that a program opens on its own are reported too', () => {
 	expect(story.world.sim.trace.retained.filter(({ type }) => type === 'journey')).toHaveLength(1);
 });
 
-test('request counts are exact at high speed, carry over within a slot, and reset at each step', () => {
+test('request counts are exact at high speed, belong to one task, and reset at each step', () => {
 	const story = Story.swarm(1, 1);
 	const { view, sim } = story.world;
 	const events: SeenEvent[] = [...sim.trace.retained];
@@ -100,8 +100,15 @@ test('request counts are exact at high speed, carry over within a slot, and rese
 	expect(ingress(fast)).toEqual(ingress(view));
 	const { served, failed } = view.visitors.get('shop.test')!.tally;
 	const { requests, stages } = ingress(view);
-	const [one, two] = stages.at(-1)!.stops;
-	expect([requests, one!.count + two!.count]).toEqual([served + failed, served]);
+	const answerers = events.flatMap((one) =>
+		one.type === 'journey' && one.count > 0 && one.failedAt === undefined ? one.hops.at(-1)!.to!.taskId : []
+	);
+	expect([requests, answerers.length]).toEqual([served + failed, served]);
+	const { stops } = stages.at(-1)!;
+	expect(stops.map(({ count }) => count)).toEqual(
+		stops.map(({ task }) => answerers.filter((id) => id === task!.id).length)
+	);
+	expect(stops.map(({ count }) => count > 0)).toEqual([true, true]);
 	sim.trace.emit({ type: 'lesson.step', lesson: 'any', step: 'next', number: 2 });
 	expect(ingress(view)).toMatchObject({ requests: 0, flight: undefined });
 });

@@ -122,19 +122,18 @@ export const claims: Claims = (world, compare) => {
 					wire.step === view.step.seq &&
 					hostPorts.some(({ published }) => published === wire.port)
 			);
-			const tasks = [...(view.bestStore()?.tasks.values() ?? [])];
-			const hasRunOn = (slot: string, machine: string): boolean =>
-				tasks.some((task) => task.name === slot && view.machineOfNode(task.nodeId) === machine);
-			for (const slot of new Set(stops.filter(({ task }) => task?.slot).map((stop) => stop.name))) {
-				const shown = stops.reduce((sum, stop) => sum + (stop.name === slot ? stop.count : 0), 0);
+			for (const { task, machine, count } of stops) {
+				if (!task?.slot) continue;
+				const isServing = ({ to, at }: Wire): boolean =>
+					to === machine && task.listed === 'running' && at >= task.since;
 				compare(
 					'counts',
-					`answers of ${slot}`,
-					shown,
-					[
-						...answered.filter(({ task }) => task?.name === slot),
-						...direct.filter(({ to }) => hasRunOn(slot, to))
-					].reduce((sum, { responses }) => sum + Math.max(1, responses), 0)
+					`answers of ${task.name}`,
+					count,
+					[...answered.filter((wire) => wire.task?.id === task.id), ...direct.filter(isServing)].reduce(
+						(sum, { responses }) => sum + Math.max(1, responses),
+						0
+					)
 				);
 			}
 		}

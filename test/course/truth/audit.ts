@@ -57,11 +57,14 @@ export class Audit {
 	private readonly tally = { moments: 0, inCommands: 0, neutral: 0, undecided: 0 };
 	private readonly findings: { kind: string; place: string; verdict: NonNullable<Verdict>; report: string }[] = [];
 
-	/** @param rate the average number of looks after a command */
-	watch(play: LessonPlay, seed: string, rate: number): void {
+	/**
+	 * @param rate the average number of looks after a command
+	 * @returns a function that takes another look right now
+	 */
+	watch(play: LessonPlay, seed: string, rate: number): (isAsked: boolean) => void {
 		const real = new Reality(play.world);
 		const show = watchPage(play);
-		atRandomMoments(play.world, seed, rate, (isAsked) => {
+		const look = (isAsked: boolean): void => {
 			this.tally.moments++;
 			if (real.events('command').length > real.events('command.end').length) this.tally.inCommands++;
 			for (const { where, form, html } of show(isAsked)) {
@@ -75,7 +78,9 @@ export class Audit {
 					else add(this.unrecognised, text.replace(/\d+/g, '0').replace(/\|.*/, '|…').slice(0, 70));
 				}
 			}
-		});
+		};
+		atRandomMoments(play.world, seed, rate, look);
+		return look;
 	}
 
 	/** Returns the false claims since the last call, with their kinds. Call it once the simulations have ended. */

@@ -95,6 +95,7 @@ export const PAST_CLAIMS: Claim[] = [
 		return !real.events('command.end').some((end) => end.where === machine && end.id === id);
 	}),
 	happened("You killed (\\S+)'s container", (real, [task]) => faults(real, `kill task ${task}`)),
+	happened('You stopped Docker on (\\w+)', (real, [machine]) => faults(real, `stop ${machine}`)),
 	happened('You (pause|resume)d (\\w+)', (real, [verb, machine]) => faults(real, `${verb} ${machine}`)),
 	happened(
 		'The (\\S+) (network|secret|config|volume) was (created|removed)(?: on (\\w+))?',

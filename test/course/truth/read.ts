@@ -1,5 +1,6 @@
-// Reads rendered HTML as a person or a screen reader would: sentences, labels, table rows, and the colour of a bar.
+// Reads rendered HTML as a person or a screen reader would: sentences, labels, table rows, arrows, and the colour of a bar.
 import { parseHTML } from 'linkedom';
+import { arrowsIn } from './arrows.ts';
 
 export interface Statement {
 	text: string;
@@ -81,5 +82,6 @@ export function statementsIn(html: string): Statement[] {
 	const grey = html.includes('old image with the same tag') ? 'grey, perhaps for its image' : 'grey';
 	for (const bar of document.querySelectorAll('[data-on] > rect.listening, [data-on] > rect.running'))
 		add(bar, [`(a bar in ${bar.classList.contains('old') ? grey : 'blue'})`]);
+	for (const { stop, text } of arrowsIn(document)) add(stop, [text]);
 	return found;
 }

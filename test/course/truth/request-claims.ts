@@ -73,6 +73,16 @@ const isOpen = (real: Reality, machine: string, port: string, state: string): Ve
 		: undefined;
 
 export const REQUEST_CLAIMS: Claim[] = [
+	claim('arrow', /^\(a line that comes from nowhere\)$/, () => false),
+	// An arrow only leads into a running task or an open port, and a service's port answers nothing by itself.
+	claim('arrow', /^\(an arrow that (goes on|ends here)\)$/, (real, [course], { task, label }) => {
+		if (task) return real.runsOn(task) !== undefined;
+		const [, machine, port] = /^(\w+):(\d+), /.exec(label) ?? [];
+		if (!machine || !real.machines.includes(machine)) return undefined;
+		const services = real.store?.all('service').map(({ spec }) => spec.annotations.name) ?? [];
+		if (!services.some((name) => publishes(real, name, port!, ''))) return undefined;
+		return real.isListening(machine, port!) && course === 'goes on';
+	}),
 	claim('visitors', /^Visitors to (\S+): ([\d:]+)–([\d:]+)\|\d+\|(\d+)\|/, (real, [site, from, to, failed]) => {
 		const all = visitsTo(real, site).filter(({ t, failure }) => failure && t >= timeOf(from) && t < timeOf(to));
 		return Number(failed) <= all.length && Number(failed) >= all.filter(({ tally }) => tally.served > 0).length;
@@ -144,8 +154,10 @@ export const REQUEST_CLAIMS: Claim[] = [
 	claim('request', /^(\S+) on (\w+) answered (?:your|a visitor's) request/, (real, [name, machine]) =>
 		hasAnswered(real, name, machine)
 	),
-	claim('request', /^Answered by (\S+\.\d+)(?: on (\w+))?$/, (real, [name, machine]) =>
-		hasAnswered(real, name, machine)
+	claim(
+		'request',
+		/^Answered by (\S+\.\d+)(?: on (\w+))?$/,
+		(real, [name, machine]) => real.tasks(name).some(({ id }) => real.runsOn(id)) && hasAnswered(real, name, machine)
 	),
 	claim(
 		'request',

@@ -187,7 +187,12 @@ export const TASK_CLAIMS: Claim[] = [
 		if (!isListed || real.machineOf(task) !== machine) return false;
 		return why.includes('still running') ? runs : !why.includes("container isn't running") || !runs;
 	}),
-	claim('task', /^\S+, (\w+), ([A-Z]\w+)/, (real, [machine, state], at) => isTaskAt(real, at.task, machine, state)),
+	claim('task', /^([\da-f]{12})$/, (real, [id], { task }) =>
+		real.store?.get('task', task)?.status.container?.containerId.startsWith(id)
+	),
+	claim('task', /^\S+(?: \(\w+\))?, (\w+), ([A-Z]\w+)/, (real, [machine, state], at) =>
+		isTaskAt(real, at.task, machine, state)
+	),
 	claim('task', /^[\w.-]+(?: [^,:]*?)??(?: on (\w+))?, (.+)$/, (real, [machine, words], at) =>
 		isTaskAt(real, at.task, machine, words)
 	),
@@ -264,7 +269,7 @@ export const TASK_CLAIMS: Claim[] = [
 	claim('count', /^(\S+): (\d+) tasks? (?:is|are) ready$/, (real, [name, n]) => {
 		return Number(n) <= real.tasks(name).filter(({ id }) => real.runsOn(id)).length;
 	}),
-	claim('task', /^\S+, (\w+), Unknown$/, (real, [machine], at) => {
+	claim('task', /^\S+(?: \(\w+\))?, (\w+), Unknown$/, (real, [machine], at) => {
 		const task = real.store?.get('task', at.task);
 		return task && real.machineOf(task) === machine && real.runsOn(task.id) === undefined;
 	}),

@@ -16,7 +16,7 @@ interface Request {
 	/** True unless a container has sent it straight to another, or to itself. */
 	isFromOutside: boolean;
 	/** The containers that have answered. */
-	answerers: Pick<Party, 'name' | 'machine'>[];
+	answerers: Pick<Party, 'name' | 'machine' | 'taskId'>[];
 	services: string[];
 }
 
@@ -39,12 +39,13 @@ function requestsInStep(real: Reality): Request[] {
 			isFromOutside: by !== 'program' && (hops[0]!.to?.kind === 'machine' || hops[0]!.from.kind === 'machine'),
 			failure: hops[failedAt ?? -1]?.failure,
 			answerers: hops.flatMap(({ to, isAnswered }) =>
-				isAnswered && to?.kind === 'container' ? { name: withoutIds(to.name), machine: to.machine } : []
+				isAnswered && to?.kind === 'container' ? { ...to, name: withoutIds(to.name) } : []
 			),
 			services: hops.map(({ service }) => service)
 		})),
 		...others.map(({ t, seq, n, to, address, port }): Request => {
 			const reply = real.events('ingress.reply').findLast((one) => one.n === n);
+			const pick = real.events('ingress.balance').findLast((one) => one.n === n);
 			const fail = real.events('ingress.fail').findLast((one) => one.n === n);
 			return {
 				...{ t: t + (reply?.ms ?? 0), seq, by: 'docker', status: reply?.status ?? 0 },
@@ -52,7 +53,7 @@ function requestsInStep(real: Reality): Request[] {
 				failure: fail && failureOf(fail),
 				isFromOutside: true,
 				isOver: (reply ?? fail) !== undefined,
-				answerers: reply ? [{ name: withoutIds(reply.task), machine: reply.node }] : [],
+				answerers: reply ? [{ name: withoutIds(reply.task), machine: reply.node, taskId: pick?.taskId ?? '' }] : [],
 				services: real.events('ingress.accept').flatMap((one) => (one.n === n ? one.service : []))
 			};
 		})
@@ -84,11 +85,13 @@ function counted(all: Request[], real: Reality): Request[] {
 	);
 }
 
-/** A task's count is for the step, or for the requests since a command. A slot's count includes its earlier tasks. */
-function hasAnswers(all: Request[], real: Reality, name: string, machine: string, n: string): boolean {
-	const isSlot = /\.\d+$/.test(name);
+/**
+ * A task's count is for the step, or for the requests since a command. It leaves out the slot's earlier tasks.
+ * @param task the task's ID, or '' for a plain container
+ */
+function hasAnswers(all: Request[], real: Reality, task: string, name: string, machine: string, n: string): boolean {
 	const own = counted(all, real).filter(({ answerers }) =>
-		answerers.some((one) => one.name === name && (isSlot || one.machine === machine))
+		answerers.some((one) => (task && one.taskId ? one.taskId === task : one.name === name && one.machine === machine))
 	);
 	const typed = own.filter(({ by }) => by !== 'visitor' && by !== 'balancer');
 	const since = (seq: number): number => typed.filter((one) => one.seq > seq).length;
@@ -144,6 +147,12 @@ function hasFailedBecause(real: Reality, site: string, words: string): Verdict {
 		.some((one) => one?.why === why && details.every((detail) => JSON.stringify(one).includes(detail)));
 }
 
+/** Returns true if a picture is about visitors, and none of its strips reports a failure. */
+const saysVisitorsAreServed = (page: readonly string[]): boolean =>
+	page.includes('Visitors to') &&
+	page.some((text) => /^(Working again|All requests succeed|All succeed|\d+ of \d+ failed earlier)/.test(text)) &&
+	!page.some((text) => /^(Failing|Requests are hanging|Hanging|\d+ of \d+ (failed$|wrong$|requests? got))/.test(text));
+
 export const TRAFFIC_CLAIMS: Claim[] = [
 	aboutRequests('total', /^There ha(?:s|ve) been (\d+) requests?(?:, and (\d+) failed)?$/, (all, real, [n, failed]) => {
 		const ended = counted(all, real);
@@ -155,14 +164,17 @@ export const TRAFFIC_CLAIMS: Claim[] = [
 		const least = visits.filter((one) => one.failure && hasWorked(one)).length;
 		return +n - +failed === ended.length - failures && +failed <= failures && +failed >= least;
 	}),
-	aboutRequests('total', /^Requests per task: (\S+)\|(\w*)\|(\d+)$/, (all, real, [name, machine, n]) =>
-		hasAnswers(all, real, name, machine, n)
+	aboutRequests(
+		'total',
+		/^Requests per task: (\S+)(?: \(\w+\))?\|(\w*)\|(\d+)$/,
+		(all, real, [name, machine, n], { task }) =>
+			hasAnswers(all, real, real.store?.get('task', task) ? task : '', name, machine, n)
 	),
 	aboutRequests(
 		'total',
-		/^(?:×(\d+)|(\d+) answers?|\S+, \w+, \w+, (\d+) requests? answered)$/,
+		/^(?:×(\d+)|(\d+) answers?|\S+(?: \(\w+\))?, \w+, \w+, (\d+) requests? answered)$/,
 		(all, real, [a, b, c], at) =>
-			at.task ? hasAnswers(all, real, at.label.split(',')[0]!, at.machine, a || b || c) : undefined
+			at.task ? hasAnswers(all, real, at.task, /^[^, ]+/.exec(at.label)![0], at.machine, a || b || c) : undefined
 	),
 	aboutRequests('request', /^([\d:]+\.\d) (\S+:\d+)( ✕)?$/, (all, _, [clock, address, cross]) =>
 		all.some((one) => isAt(one, clock) && one.addresses.includes(address) && !one.failure === !cross)
@@ -176,8 +188,10 @@ export const TRAFFIC_CLAIMS: Claim[] = [
 		(all, _, [client, status, outcome]) =>
 			all.some((one) => isBy(one, client) && (!status || one.status === +status) && hasOutcome(one, outcome))
 	),
-	aboutRequests('request', new RegExp(`^(?:Failed: )?(${FAILURE})$`), (all, _, [outcome]) =>
-		all.some((one) => hasOutcome(one, outcome))
+	aboutRequests(
+		'request',
+		new RegExp(`^(?:Failed: )?(${FAILURE})$`),
+		(all, _, [outcome], { page }) => all.some((one) => hasOutcome(one, outcome)) && !saysVisitorsAreServed(page)
 	),
 	aboutRequests(
 		'request',
@@ -192,6 +206,12 @@ export const TRAFFIC_CLAIMS: Claim[] = [
 				hops.some((hop) => hop.from.name === from && hop.to?.name === to && hop.to.machine === machine)
 			)
 	),
+	aboutRequests('total', /^(\d+) answered by (\S+\.\d+)$/, (all, real, [n, name]) =>
+		real.tasks(name).some((task) => hasAnswers(all, real, task.id, name, real.machineOf(task), n))
+	),
+	aboutRequests('request', /^(?:[^:]+: )?You sent requests to (\d+) addresses$/, (all, _, [n]) => {
+		return new Set(all.map(({ addresses }) => addresses.at(-1))).size >= +n;
+	}),
 	aboutRequests('request', /^(?:[^:]+: )?You sent (?:a request|(requests)) to (\S+)$/, (all, _, [several, address]) => {
 		return all.filter(({ addresses }) => addresses.includes(address)).length > (several ? 1 : 0);
 	}),

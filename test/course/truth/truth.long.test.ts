@@ -28,6 +28,7 @@ const KINDS = [
 	'colour',
 	'port',
 	'request',
+	'arrow',
 	'why',
 	'all succeed',
 	'hanging',
@@ -99,10 +100,31 @@ test('what the page says is true during detours that have left false marks behin
 	expect(audit.falseClaims()).toEqual([]);
 });
 
+test('arrows and counts are true while every node forwards, and a node with a task stops', () => {
+	const play = TerminalPlay.at(lessonOf('swarm-mesh'), 0);
+	const look = audit.watch(play, SEED, 0);
+	const looks = (count: number, seconds: number): void => {
+		for (let i = 0; i < count; i++) {
+			play.type([wait(seconds)]);
+			look(false);
+		}
+	};
+	play.type([run('docker service create --name web --replicas 3 -p 8080:80 traefik/whoami')]);
+	play.type([run('for node in mgr1 wrk1 wrk2; do curl -s $node:8080; curl -s $node:8080; done')]);
+	looks(1, 1);
+	play.type([run('visitors 8080 --timeout 2s')]);
+	looks(1, 15);
+	play.type([fault('stop wrk2')]);
+	looks(8, 3);
+	play.type([fault('power off wrk1')]);
+	looks(20, 1.5);
+	expect(audit.falseClaims()).toEqual([]);
+});
+
 test.each(core.filter((id) => isChosen(id, SAMPLE)))('%s: what the page says is true at random moments', (id) => {
 	const lesson = lessonOf(id);
 	let worlds = 0;
-	const begin = (play: LessonPlay): void => audit.watch(play, `${SEED} ${id} ${worlds++}`, 1);
+	const begin = (play: LessonPlay): void => void audit.watch(play, `${SEED} ${id} ${worlds++}`, 1);
 	// The curious learner doesn't play projects, so those are played by their solutions.
 	if (lesson.project) {
 		const play = TerminalPlay.at(lesson, 0);

@@ -19,8 +19,6 @@ export interface InterfaceAccess {
 	isUfwOnly: boolean;
 	/** True if the machine has a firewall, even if it blocks none of these ports, or the learner is to find out which. */
 	isOn: boolean;
-	/** True if `open` and `closed` are held back. */
-	isVeiled: boolean;
 }
 
 export interface MachineAccess {
@@ -97,8 +95,7 @@ export function accessOf(
 				address: own,
 				...(isVeiled ? { open: [], closed: [] } : { open, closed }),
 				isUfwOnly,
-				isOn,
-				isVeiled
+				isOn
 			};
 		};
 		const cards = publicAddress
@@ -123,7 +120,11 @@ function portNames(ports: readonly PortAccess[], isWanted: (port: PortAccess) =>
 	);
 }
 
-/** Returns each machine's firewall verdict for a port. Empty if no firewall affects outside requests. */
+const hasFirewall = (machine: string, { faults }: ClusterView): boolean =>
+	faults.firewalls?.[machine]?.isOn === true ||
+	faults.access![machine]!.some(({ outside, neighbours, published }) => outside ?? neighbours ?? published?.bypasses);
+
+/** Returns each firewall's verdict for a port, by machine. Empty if none affects outside requests. */
 export function gatesOf(port: number, machines: readonly string[], view: ClusterView): Map<string, FirewallGate> {
 	const hasSay = (machine: string): boolean => {
 		const access = accessTo(view, machine, port);
@@ -135,7 +136,7 @@ export function gatesOf(port: number, machines: readonly string[], view: Cluster
 	if (!machines.some(hasSay)) return gates;
 	for (const machine of machines) {
 		const access = accessTo(view, machine, port);
-		if (!access) continue;
+		if (!access || !hasFirewall(machine, view)) continue;
 		const { outside, published } = access;
 		gates.set(machine, {
 			chain: outside?.by ?? (published ? 'Docker' : ''),

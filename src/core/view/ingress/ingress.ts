@@ -11,7 +11,14 @@ import { withoutId } from '../text/names.ts';
 import { failureOf, isDirect, isDrawn, pathOf, portRequests } from './port-requests.ts';
 import { hasLostReceiver, isOutdated } from '../requests/request-journey.ts';
 import type { MachineMark, ShapeOf } from '../machine-mark.ts';
-import { replicasView, type NodeRow, type ReplicasViewModel, type TaskMark } from '../replicas/replicas.ts';
+import {
+	replicasView,
+	type NodeRow,
+	type ReplicasViewModel,
+	type ServiceBand,
+	type TaskMark
+} from '../replicas/replicas.ts';
+import { isConstraint } from '../replicas/rules.ts';
 import { isWanted } from '../task-states.ts';
 
 /** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step, or the burst. */
@@ -33,6 +40,8 @@ export interface IngressViewModel {
 	port: number | undefined;
 	/** The names of the tasks behind that port that have no node yet. */
 	pending: string[];
+	/** The services behind that port whose rules decide where it's open, or keep a task waiting. */
+	ruled: Pick<ServiceBand, 'name' | 'rules'>[];
 	/** The names of the tasks behind that port, if it's closed on every node and all of them are still starting. */
 	starting: string[];
 	/**
@@ -127,9 +136,11 @@ export interface Stop {
 	request?: IngressRequest;
 	/** A word that a still shows in the stop's box. */
 	tag?: string | undefined;
-	/** Number of requests that a task has answered in the burst or else in this step, including its predecessors in the same slot. */
+	/** Number of requests that a task has answered in the burst or else in this step. */
 	count: number;
 	task?: TaskMark;
+	/** The ID of a task's container, once the learner has got such an ID from its service as an answer. */
+	container?: string | undefined;
 	gate?: FirewallGate | undefined;
 	/** For a port of the routing mesh, the task that gets its next connection. */
 	next?: TaskMark | undefined;
@@ -258,16 +269,15 @@ export function ingressView(
 			beside.map((one) => requests.get(one)!),
 			nodes
 		);
-	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
 	const once = (one: JourneyView): JourneyView => ({ ...one, count: Math.min(1, one.count) });
 	const since = journey?.by === 'visitor' ? 0 : (burst?.since ?? journey?.seq ?? 0);
 	if (!journey || isDrawn(journey))
 		countAnswers(stages, burst ? recent.filter(({ seq }) => seq >= burst.since).map(once) : ways);
-	// Visitors come in at every node, but only one node's choices are drawn, because the lines would tangle.
+	addPrintedIds(stages, recent);
+	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
 	const visitPaths = ways
 		.filter((way) => way.site === journey?.site && way.by === 'visitor' && !failureOf(way))
-		.filter((way) => !precedesOutage(way, view) && !hasLostReceiver(way.hops, view) && !isCutOff(way))
-		.map((way) => (way.hops[0]!.to?.name === flight!.path[0]!.to?.name ? way : { ...way, hops: way.hops.slice(0, 1) }));
+		.filter((way) => !precedesOutage(way, view) && !hasLostReceiver(way.hops, view) && !isCutOff(way));
 	const behind = new Set(published.filter(({ port }) => port === entrance?.port).map(({ service }) => service));
 	const store = view.bestStore();
 	const pending = [...(store?.tasks.values() ?? [])].filter(
@@ -277,6 +287,15 @@ export function ingressView(
 	const awaited = entrances.flatMap(({ tasks }) => tasks);
 	const isOpening =
 		!entrances.some(({ state }) => isOpen(state)) && awaited.every(({ state }) => STARTING.includes(state));
+	const ruled = (isAsked ? [] : services).flatMap(({ id, name, rules }) => {
+		const isWaiting = pending.some(({ serviceId }) => serviceId === id);
+		const hasGap = ports.some(
+			(one) =>
+				one.port === entrance?.port && one.service === name && one.nodes.some(({ state }) => state === 'host-elsewhere')
+		);
+		const deciding = rules.filter((rule) => isWaiting || (hasGap && isConstraint(rule)));
+		return deciding.length > 0 ? { name, rules: deciding } : [];
+	});
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
 		replicas,
@@ -288,6 +307,7 @@ export function ingressView(
 		burst,
 		port: entrance?.port,
 		pending: pending.map(({ name }) => withoutId(name)),
+		ruled,
 		starting: isOpening && !isAsked && !hidesDiagnosis ? awaited.map(({ name }) => name) : [],
 		stages,
 		traffic: trafficOf(stages, journey?.by === 'visitor' ? visitPaths : beside.map(once).reverse(), since),
@@ -497,7 +517,13 @@ function stagesOf(
 		// Add a placeholder if the destination isn't in this column. If the service has tasks but none was reached, the
 		// path just ends before them.
 		if (to ? !stage.stops.some(({ isChosen }) => isChosen) : stage.stops.length === 0)
-			stage.stops.push(stopAt((to ?? hop.from).machine, name, { isChosen: true, isAbsent: !to || service !== '' }));
+			stage.stops.push(
+				stopAt((to ?? hop.from).machine, name, {
+					isChosen: true,
+					isAbsent: !to || service !== '',
+					...(to?.taskId && { key: to.taskId })
+				})
+			);
 		const containers = [...(view.machines.get(to?.machine ?? '')?.containers.values() ?? [])];
 		const image = containers.find((one) => service === '' && one.name === name)?.image.replace(/^.*\/|[:@].*/g, '');
 		const network = i === 0 && to ? networkBetween(hop, view) : undefined;
@@ -537,26 +563,30 @@ function addOtherSenders(
 	}
 }
 
-function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyView[]): void {
-	const slotOf = (name: string, service: string, machine: string): string =>
-		service !== '' && /^\.\d+$/.test(name.slice(service.length)) ? name : `${service || name} ${machine}`;
-	const counts = new Map<string, number>();
-	for (const { hops, count } of ways) {
-		const slots = hops.flatMap(({ to, isAnswered }) =>
-			to?.kind === 'container' && isAnswered ? slotOf(to.name, to.service, to.machine) : []
-		);
-		for (const slot of new Set(slots)) counts.set(slot, (counts.get(slot) ?? 0) + count);
-	}
-	for (const { kind, name, isService, stops } of stages) {
-		if (kind !== 'tasks') continue;
-		const keyOf = (stop: Stop): string =>
-			slotOf(stop.name, stop.task?.service ?? (isService ? name : ''), stop.machine);
-		for (const [slot, same] of Map.groupBy(stops, keyOf))
-			(same.find(({ task }) => task && isWanted(task)) ?? same[0]!).count = counts.get(slot) ?? 0;
-	}
+function addPrintedIds(stages: readonly IngressStage[], requests: readonly JourneyView[]): void {
+	const answers = requests.map(({ text }) => text).join();
+	for (const { stops } of stages)
+		if (stops.some(({ task }) => task?.container && answers.includes(task.container)))
+			for (const stop of stops) if (stop.task?.container) stop.container = stop.task.container;
 }
 
-/** @param since the sequence number from which a request belongs to the shown command */
+/** Returns the key of the stop at which a hop ends, without its stage. */
+const stopKeyOf = ({ from, to, port, name }: Hop): string =>
+	to ? to.taskId || `${to.machine} ${to.kind === 'machine' ? port : to.name}` : `${from.machine} ${name}`;
+
+function countAnswers(stages: readonly IngressStage[], ways: readonly JourneyView[]): void {
+	const counts = new Map<string, number>();
+	for (const { hops, count } of ways) {
+		const answered = hops.filter(({ to, isAnswered }) => to?.kind === 'container' && isAnswered);
+		for (const key of new Set(answered.map(stopKeyOf))) counts.set(key, (counts.get(key) ?? 0) + count);
+	}
+	for (const stop of stages.flatMap(({ stops }) => stops)) stop.count = counts.get(stop.key) ?? 0;
+}
+
+/**
+ * Returns the links of the requests whose whole path is in the columns.
+ * @param since the sequence number from which a request belongs to the shown command
+ */
 function trafficOf(
 	stages: readonly IngressStage[],
 	ways: readonly JourneyView[],
@@ -565,17 +595,13 @@ function trafficOf(
 	const keys = new Set(stages.flatMap(({ stops }) => stops.map(({ key }) => key)));
 	const links = new Map<string, IngressViewModel['traffic'][number]>();
 	for (const way of ways.filter(({ count }) => count > 0)) {
-		const stops = [
-			`${way.from.machine} ${way.from.name}`,
-			...pathOf(way).map(({ from, to, port, name }) =>
-				to ? to.taskId || `${to.machine} ${to.kind === 'machine' ? port : to.name}` : `${from.machine} ${name}`
-			)
-		];
+		// An answered request may have gone on behind the last column, if the shown one has failed earlier.
+		const path = pathOf(way).slice(0, failureOf(way) ? undefined : stages.length - 1);
+		const stops = [`${way.from.machine} ${way.from.name}`, ...path.map(stopKeyOf)].map((key, i) => `${i} ${key}`);
+		if (!stops.every((key) => keys.has(key))) continue;
 		for (let i = 1; i < stops.length; i++) {
 			const hasFailed = i === stops.length - 1 && failureOf(way) !== undefined;
-			const stage = stages.findIndex((_, at) => keys.has(`${at} ${stops[i]}`) && keys.has(`${at - 1} ${stops[i - 1]}`));
-			if (stage < 0) continue;
-			const [from, to] = [`${stage - 1} ${stops[i - 1]}`, `${stage} ${stops[i]}`];
+			const [from, to] = [stops[i - 1]!, stops[i]!];
 			const link = links.get(from + to) ?? { from, to, count: 0, failures: 0, isLost: false, isEarlier: true };
 			link.isEarlier &&= way.seq < since;
 			if (hasFailed) link.isLost = isLost(way.hops[way.failedAt!]!);

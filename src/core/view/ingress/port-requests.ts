@@ -6,6 +6,7 @@ import type { RequestView } from '../reducers/requests.ts';
 import { shownReason } from '../reducers/visitors.ts';
 import { reasonOfVisit } from '../requests/request-summary.ts';
 import { countedWays, pollTest } from '../requests/counted-requests.ts';
+import { visitorsState } from '../requests/visitors.ts';
 import { isBlocked, isStillBlocked } from './access.ts';
 import { asJourney, isOutdated } from '../requests/request-journey.ts';
 
@@ -20,7 +21,7 @@ export interface PortRequests {
 }
 
 const RECENT_SHOWN = 20;
-/** A site keeps showing a failed request until this many more requests have been sent. */
+/** During an outage, a site keeps showing a failed request until this many more requests have been sent. */
 const FAILURE_VISITS = 8;
 /** The diagram keeps showing the same path if it was used within this many requests. */
 const STEADY_VISITS = 40;
@@ -43,8 +44,13 @@ export function portRequests(view: ClusterView): PortRequests {
 	const ways = [...countedWays(view), ...others].filter(counts);
 	const isRepaired = (one: JourneyView): boolean =>
 		one.seq < view.journeys.firewallSeq && one.hops.some(isBlocked) && !isStillBlocked(one, view);
+	// The picture and the visitors' strip must end an outage together.
+	const isOver = (one: JourneyView): boolean => {
+		const site = failureOf(one) && view.visitors.get(one.site);
+		return site !== undefined && ['served', 'recovering'].includes(visitorsState(site));
+	};
 	const sites = Map.groupBy(
-		ways.filter((one) => one.by === 'visitor' && !isRepaired(one)),
+		ways.filter((one) => one.by === 'visitor' && !isRepaired(one) && !isOver(one)),
 		({ site }) => site
 	);
 	return {

@@ -1,5 +1,5 @@
 // Decides which of the learner's requests still say something about the present, and sums up the last command's.
-import type { Hop, HopFailure } from '../../trace-events.ts';
+import type { Hop, HopFailure, Party } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import { standingOf } from '../lifetime.ts';
 import { MAX_RECENT, type JourneyView } from '../reducers/journeys.ts';
@@ -109,7 +109,11 @@ export function burstOf(recent: readonly JourneyView[], view: ClusterView): Burs
 	const tags = tasks.map((task) => /:([\w.-]+)(?:@|$)/.exec(task?.image ?? '')?.[1]);
 	const isUpdate =
 		new Set(tags).size > 1 && !tags.includes(undefined) && new Set(receivers.map(({ service }) => service)).size === 1;
-	const names = receivers.map(({ name, service }, i) => (isUpdate ? `${service}:${tags[i]}` : withoutId(name)));
+	const nameOf = ({ name, taskId, machine }: Party): string => {
+		const hasNamesake = receivers.some((other) => other.taskId !== taskId && withoutId(other.name) === withoutId(name));
+		return withoutId(name) + (hasNamesake ? ` (${machine})` : '');
+	};
+	const names = receivers.map((one, i) => (isUpdate ? `${one.service}:${tags[i]}` : nameOf(one)));
 	const failures = own.flatMap((one) => failureOf(one) ?? []);
 	const portsOf = (result: Burst['results'][number]): number[] => [
 		...new Set(own.filter((one) => resultOf(one) === result).map(({ hops }) => hops[0]!.port))

@@ -36,6 +36,8 @@ function constraintRule(constraint: string): Rule {
 	return { kind: NODE_LABEL.test(key) ? 'label' : 'field', isEqual, key: key.replace(NODE_LABEL, ''), value };
 }
 
+export const isConstraint = ({ kind }: Rule): boolean => ['role', 'hostname', 'label', 'field'].includes(kind);
+
 /** Returns true if one of the rules reads a node's label, which is given as 'zone=east'. */
 export const readsLabel = (rules: readonly Rule[], label: string): boolean =>
 	rules.some((rule) => (rule.kind === 'label' || rule.kind === 'spread') && label.startsWith(`${rule.key}=`));

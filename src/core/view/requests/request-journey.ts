@@ -2,7 +2,9 @@
 import type { Hop, HopFailure, Party } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
+import type { MachineView } from '../reducers/machines.ts';
 import type { RequestView } from '../reducers/requests.ts';
+import { runningContainers } from '../running.ts';
 
 /**
  * Returns true if a service or machine on the request's path has changed, so that the same request might now end
@@ -17,19 +19,28 @@ export function isOutdated({ hops, t }: JourneyView, view: ClusterView): boolean
 		if (failure === 'no task')
 			return tasks.some((task) => task.serviceId === id && task.state === 'running' && task.stateAt > t);
 		const machine = failure === 'closed' ? view.machines.get(to?.machine ?? '') : undefined;
-		return machine !== undefined && !machine.hasLostPorts && machine.ports.some((open) => open.port === port);
+		return machine !== undefined && isOpenOn(machine, port);
 	});
 	return hasChanged || hasLostReceiver(hops, view);
 }
 
-/** Returns true if a task that has answered on a path has stopped since, or if its machine has lost power. */
+/** Returns true if a task that has answered on a path has stopped since, or a port that has passed it on has closed. */
 export function hasLostReceiver(hops: readonly Hop[], view: ClusterView): boolean {
-	return hops.some(({ to, isAnswered }) => {
+	return hops.some(({ to, port, isAnswered }, i) => {
 		const machine = view.machines.get(to?.machine ?? '');
 		if (!to || !machine || !isAnswered) return false;
-		return machine.power === 'off' || (to.taskId !== '' && view.bestStore()?.tasks.get(to.taskId)?.state !== 'running');
+		if (to.taskId !== '' && view.bestStore()?.tasks.get(to.taskId)?.state !== 'running') return true;
+		if (machine.power === 'off' || machine.paused) return true;
+		// The store lags behind the machines, but it's all that a manager's view has.
+		if (view.seenBy !== '') return false;
+		if (to.taskId !== '') return !runningContainers(machine).some(({ taskId }) => taskId === to.taskId);
+		const rule = to.kind === 'machine' && hops[i + 1]?.rule;
+		return (rule === 'ingress' || rule === 'host') && !isOpenOn(machine, port);
 	});
 }
+
+const isOpenOn = ({ hasLostPorts, ports }: MachineView, port: number): boolean =>
+	!hasLostPorts && ports.some((open) => open.port === port);
 
 /**
  * Reconstructs a request's path from ingress events. Used for real swarms, and for clients that don't report their

@@ -36,15 +36,15 @@ const access = {
 	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
 	blocks: (ports: readonly string[]): string => `firewall blocks ${ports.join(' ')}`,
 	changed: (machines: readonly string[]): string => `The firewall on ${machines.join(', ')} was changed`,
-	on: (isVeiled: boolean): string => (isVeiled ? 'firewall on, rules not shown' : 'firewall on'),
+	on: 'firewall on',
 	dockerUser: "DOCKER-USER has the firewall's rules for published ports.",
 	none: 'no firewall',
 	swarmOpen: 'swarm ports open',
-	rules: ({ open, closed, isUfwOnly, isOn, isVeiled }: InterfaceAccess): string =>
+	rules: ({ open, closed, isUfwOnly, isOn }: InterfaceAccess): string =>
 		open.length + closed.length > 0
 			? `${access.open(open, isUfwOnly)}; ${access.closed(closed)}`
 			: isOn
-				? access.on(isVeiled)
+				? access.on
 				: access.none,
 	verdict: (action: FirewallGate['action'], port: number | string): string =>
 		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
@@ -91,6 +91,7 @@ export const ingress = {
 	served: (n: number): string => count(n, 'answer'),
 	endedAgo: (age: string): string => `That was ${age}.`,
 	sentSeveral: (address: string): string => `You sent requests to ${address}`,
+	sentTo: (addresses: number): string => `You sent requests to ${addresses} addresses`,
 	lost: 'packet lost',
 	exposed: 'Open to strangers',
 	entries: {

@@ -11,15 +11,15 @@ const access: ClusterTexts['ingress']['access'] = {
 	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
 	blocks: (ports) => `防火墙拦截 ${ports.join(' ')}`,
 	changed: (machines) => `${machines.join('、')} 的防火墙规则已修改`,
-	on: (isVeiled) => (isVeiled ? '防火墙已开启，规则未显示' : '防火墙已开启'),
+	on: '防火墙已开启',
 	dockerUser: '防火墙对已发布端口的规则写在 DOCKER-USER 里。',
 	none: '没有防火墙',
 	swarmOpen: '集群端口已放行',
-	rules: ({ open, closed, isUfwOnly, isOn, isVeiled }) =>
+	rules: ({ open, closed, isUfwOnly, isOn }) =>
 		open.length + closed.length > 0
 			? `${access.open(open, isUfwOnly)}；${access.closed(closed)}`
 			: isOn
-				? access.on(isVeiled)
+				? access.on
 				: access.none,
 	verdict: (action, port) => `${{ pass: '放行', drop: '丢弃', reject: '拒绝' }[action]} ${port}`,
 	bypasses: (chain) => `Docker 发布的端口会绕过防火墙（${chain}）。`,
@@ -55,8 +55,9 @@ export const ingress: ClusterTexts['ingress'] = {
 	},
 	nextConnection: '下一个连接',
 	served: (n) => `响应 ${n} 次`,
-	endedAgo: (age) => `这是 ${age}的事。`,
+	endedAgo: (age) => `请求发生在 ${age}。`,
 	sentSeveral: (address) => `你向 ${address} 发送了多个请求`,
+	sentTo: (addresses) => `你向 ${addresses} 个地址发送了请求`,
 	lost: '数据包丢失',
 	exposed: '陌生人也能连上',
 	entries: {
@@ -69,7 +70,7 @@ export const ingress: ClusterTexts['ingress'] = {
 		answers: ({ by, count }) => `${by} 响应 ${count} 次`,
 		spread: ({ answers, results }) =>
 			answers.length > 0
-				? `${answers.length} 个任务共响应了 ${results.filter((one) => one === 'answered').length} 个`
+				? `${results.filter((one) => one === 'answered').length} 个请求分给了 ${answers.length} 个任务`
 				: '',
 		failures: ({ failure, count }) =>
 			['unreachable', 'no answer'].includes(failure)
@@ -79,7 +80,7 @@ export const ingress: ClusterTexts['ingress'] = {
 			...(reached.length > 0 ? [`能连上：${reached.join(' ')}`] : []),
 			...(missed.length > 0 ? [`连不上：${missed.join(' ')}`] : [])
 		],
-		brief: (failed, all) => `${all} 个中失败 ${failed} 个`
+		brief: (failed, all) => `${all} 个中 ${failed} 个失败`
 	},
 	container: (image) => `${image} 容器`,
 	rules: { ingress: '路由网格', host: 'host 模式', container: 'docker run -p', '': '' },

@@ -73,7 +73,7 @@ export const raft: ClusterTexts['raft'] = {
 		state({ reachable, needed, hasLeader, of }) {
 			if (reachable < needed) return [`只有 ${reachable} 个在线，无法修改集群`, `${reachable} 个在线，未过半`];
 			if (!hasLeader) return [`${reachable} 个在运行，但还没有领导者`, '还没有领导者'];
-			return [of === 1 ? '它正在运行' : `${reachable} 个在线，已过半`, `${reachable} 个在线，已过半`];
+			return [of === 1 ? '管理节点在线' : `${reachable} 个在线，已过半`, `${reachable} 个在线，已过半`];
 		},
 		side({ letter, running, managers, isMajority, hasOtherSwarm }, hasLeader) {
 			const place = `${letter} 侧`;

@@ -230,3 +230,51 @@ test('a port that is closed while its task starts says so, unless that would giv
 	story.do('docker service ls', 30);
 	expect(modelOf().starting).toEqual([]);
 });
+
+test.each([
+	[2, 2, 'for node in mgr1 wrk1 wrk2; do curl $node:8080; curl $node:8080; done', 6],
+	[2, 3, 'visitors 8080', 9],
+	// This many lines would tangle, so only the shown request's port has all of its own.
+	[4, 5, 'visitors 8080', 9]
+])('with %i workers and %i replicas, every port passes on the requests of `%s`', (workers, replicas, line, onward) => {
+	const story = Swarm.swarm(1, workers).do(
+		`docker service create -d --name web -p 8080:80 --replicas ${replicas} nginx`
+	);
+	const { stops, hops, traffic } = layoutOf(ingressView(story.do(line, 30).world.view, () => 'worker'));
+	const leaving = stops
+		.filter(({ kind }) => kind === 'port')
+		.map(({ x, y, width, height }) =>
+			[...hops, ...traffic].filter(({ d }) => {
+				const [fromX, fromY] = d.match(/[\d.]+/g)!.map(Number);
+				return Math.hypot(fromX! - x - width, fromY! - y - height / 2) < 1;
+			})
+		);
+	expect(leaving.filter(({ length }) => length === 0)).toEqual([]);
+	expect(leaving.flat()).toHaveLength(onward);
+});
+
+test("a port in host mode has the constraint that keeps it closed on a node, unless that's being asked", () => {
+	const flags = '-p mode=host,published=8081,target=80 --constraint node.role==worker';
+	const story = Swarm.swarm(1, 1).do(`docker service create -d --name web ${flags} nginx`);
+	for (const line of ['true', 'curl mgr1:8081']) {
+		const view = ingressView(story.do(line, 1).world.view, () => 'worker');
+		for (const said of [wordsOf(layoutOf(view).panel), ingressText(view, 'en').sentence])
+			expect(said).toContain('Rules for web: only on workers.');
+	}
+	expect(ingressView(story.world.view, () => 'worker', undefined, { isAsked: true }).ruled).toEqual([]);
+});
+
+test("tasks show their containers' IDs once an answer has printed one, and no port moves for that", () => {
+	const drawn = (image: string) => {
+		const story = Swarm.swarm(1, 1).do(`docker service create -d --name web -p 8080:80 --replicas 5 ${image}`);
+		const view = ingressView(story.do('curl mgr1:8080', 1).world.view, () => 'worker');
+		layoutOf(view);
+		const layout = ingressLayout(view, { ...SPACES[0]!, texts: CLUSTER_TEXTS.en });
+		return { ...layout, id: view.flight!.text.replace('Hostname: ', '') };
+	};
+	const [whoami, nginx] = [drawn('traefik/whoami'), drawn('nginx')];
+	expect(wordsOf(whoami.stops.findLast(({ stop }) => stop.isChosen)!)).toContain(whoami.id);
+	expect(JSON.stringify(ingressText(whoami.view, 'en').tables.at(-1))).toContain(whoami.id);
+	expect(nginx.stops.map(wordsOf).join()).not.toMatch(/[\da-f]{12}/);
+	expect(whoami.stops.map(({ x }) => x)).toEqual(nginx.stops.map(({ x }) => x));
+});

@@ -33,7 +33,8 @@
 	let share = $derived(['running', 'updated', 'old'].includes(look) ? 1 : look === 'coming' ? progress : 0);
 	let bar = $derived({ y: height * (1 - share), width: name ? BAR : width, height: height * share });
 	let sign = $derived.by(() => {
-		if (look === 'over') return name ? `M${name.x - 1} ${height / 2}h${name.width + 2}` : `M0 ${height}L${width} 0`;
+		if (look === 'over')
+			return name ? `M${name.x - 1} ${name.y + name.height / 2}h${name.width + 2}` : `M0 ${height}L${width} 0`;
 		if (name) return '';
 		if (look === 'stopped') return `M${width / 3} ${height / 3}h${width / 3}v${height / 3}h${-width / 3}z`;
 		if (look === 'failed') return `M0 0L${width} ${height}M0 ${height}L${width} 0`;

@@ -33,7 +33,12 @@
 					? t.access.gate(gate)
 					: t.table.portState[doubt === 'asked' ? 'unknown' : (doubt ?? (isAbsent ? 'none' : 'open'))]
 			];
-		return [stop.name, machine, task && texts.replicas.state[task.state], stop.count > 0 && t.answers(stop.count)];
+		return [
+			stop.container ? `${stop.name} (${stop.container})` : stop.name,
+			machine,
+			task && texts.replicas.state[task.state],
+			stop.count > 0 && t.answers(stop.count)
+		];
 	});
 </script>
 

@@ -65,7 +65,7 @@ export interface PlacedStop extends Box {
 	/** The index of the stop's stage. */
 	stage: number;
 	kind: IngressStage['kind'];
-	/** The stop's name, followed by its count. */
+	/** The stop's name, followed by its count and its container's ID. */
 	labels: Label[];
 	tag?: (Box & { label: Label }) | undefined;
 	isDimmed?: boolean;
@@ -80,7 +80,8 @@ export const NAME = mono(11);
 export const NOTE = sans(11);
 export const STRONG = sans(11, 600);
 export const LINE = 13;
-const BOX = { height: 20, gap: 3, inset: 5, afterBar: 8, cell: 10 };
+const ID = mono(11, 500);
+const BOX = { height: 20, withId: 29, gap: 3, inset: 5, afterBar: 8, cell: 10 };
 const GATE = { height: 30, bar: 5, gap: 10 };
 /** The width of the box for curl with its status, without it, and as a dot. */
 const CURL_WIDTH = { all: 95, some: 40, none: BOX.cell };
@@ -199,21 +200,28 @@ export function placeColumn(
 ): { stops: PlacedStop[]; gates: PlacedGate[]; labels: Label[] } {
 	const { stage, stops, box, across, width, lead, hasCounts } = columns[index]!;
 	const { kind } = stage;
+	// IDs get a second line where there's room, because wider boxes would move the ports under the pointer.
+	const hasIds =
+		form.naming !== 'cell' &&
+		stage.stops.some(({ container }) => container) &&
+		stage.stops.every(({ container = '' }) => widthIn(container, ID) + BOX.afterBar + BOX.gap <= box) &&
+		[...stops].every(([row, own]) => Math.min(linesIn(row), own.length) * (BOX.withId + BOX.gap) <= row.height);
 	const placed: ReturnType<typeof placeColumn> = { stops: [], gates: [], labels: [] };
 	for (const row of rows) {
 		const all = stops.get(row) ?? [];
 		const lines = linesIn(row);
-		const height = box === BOX.cell ? BOX.cell : heightIn(row);
+		const height = box === BOX.cell ? BOX.cell : hasIds ? BOX.withId : heightIn(row);
 		const middle = row.y + row.height / 2;
 		const top = middle - (Math.min(lines, all.length) * (height + BOX.gap) - BOX.gap) / 2;
 		for (const [i, stop] of all.slice(0, lines * across).entries()) {
 			const at = { x: x + Math.floor(i / lines) * (box + BOX.gap), y: top + (i % lines) * (height + BOX.gap) };
-			const [y, right] = [at.y + height / 2, at.x + box];
+			const [y, right] = [at.y + (height - (hasIds ? LINE : 0)) / 2, at.x + box];
 			const count = hasCounts && !stop.tag ? countOf(stop.count, form, texts) : '';
 			const inset = kind === 'tasks' ? BOX.afterBar : BOX.inset + Number(kind === 'client');
 			const labels = [
 				labelAt(nameOf(stop, kind, form, texts), at.x + inset, y, NAME, 'inherit'),
-				labelAt(count, right - BOX.inset - widthIn(count, NOTE), y, NOTE, 'inherit')
+				labelAt(count, right - BOX.inset - widthIn(count, NOTE), y, NOTE, 'inherit'),
+				labelAt(hasIds ? (stop.container ?? '') : '', at.x + inset, y + LINE, ID, 'inherit')
 			].filter(({ text }) => text !== '');
 			const tag = hasCounts && stop.tag ? tagAt(stop.tag, right - 1, at.y + 1, height - 2) : undefined;
 			placed.stops.push({ stop, stage: index, kind, labels, tag, ...at, width: box, height });

@@ -121,6 +121,7 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const panel = placePanel(view, frame, {
 		texts,
 		age,
+		rules: still ? [] : view.ruled.map(options.texts.replicas.rulesSentence),
 		reserved,
 		canSend,
 		hasBareCounts: !form.hasUnit,

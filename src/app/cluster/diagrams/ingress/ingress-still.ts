@@ -17,6 +17,7 @@ export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts:
 			...stop,
 			...(stop.request && { request: { ...stop.request, status: 0 } }),
 			count: 0,
+			container: undefined,
 			tag: stop.isChosen ? tagOf(view.flight?.path[i - 1]?.to?.taskId) : undefined
 		}))
 	}));

@@ -42,8 +42,8 @@ interface Course {
 
 /** The radius of a failure's cross. */
 export const CROSS = 6;
-/** With more links than this, earlier requests aren't drawn, because they'd hide the shown one. */
-const MAX_TRAFFIC = 30;
+/** With more links than `untangled`, only some paths are drawn. More than `drawn` would hide the shown request. */
+const MAX_LINKS = { untangled: 20, drawn: 30 };
 /** The straight end of a link, for its arrow. It also keeps a link in the gutter clear of the splits' lines. */
 const RUN_IN = 10;
 
@@ -116,38 +116,42 @@ export function placeLinks(
 		return [{ ...placed, isAnswered, hasWall: placed.endsAt === 'edge' && isBlocked(hop) }];
 	});
 
-	const byKey = new Map(stops.map((one) => [one.stop.key, one]));
 	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.4, 2]);
-	const forks = stops.filter(
-		({ stop }) => traffic.filter(({ from, count }) => from === stop.key && count > 0).length > 1
-	);
-	/** If several ports have each used several tasks, only the shown request's port has its lines, or they'd tangle. */
-	const tangles = (from: PlacedStop): boolean =>
-		from.kind === 'port' &&
-		!from.stop.isChosen &&
-		forks.includes(from) &&
-		forks.some((one) => one !== from && one.stage === from.stage);
-	const earlier = (traffic.length <= MAX_TRAFFIC ? traffic : []).flatMap(
-		({ count, failures, isLost: lost, isEarlier, ...keys }) => {
-			const [from, to] = [byKey.get(keys.from), byKey.get(keys.to)];
-			// A link to a box further right would run along the others. That box's count shows its requests.
-			if (!from || !to || to.x > spans[to.stage]!.x || (from.stop.isChosen && to.stop.isChosen)) return [];
-			const isGated = to.stop.gate !== undefined && to.stop.gate.action !== 'pass';
-			const shift = count > 0 && failures > 0 ? 4 : 0;
-			const failed = { hasFailed: true, lostAt: lost ? to.stop.machine : undefined, isSilent: true, shift };
-			return [
-				...(count > 0 && !isGated && !tangles(from)
-					? [
-							{
-								...link(from, to, { hasFailed: false, isSilent: false, shift: -shift }),
-								width: widthOf(count),
-								isEarlier
-							}
-						]
-					: []),
-				...(failures > 0 ? [{ ...link(from, to, failed), width: 2, isEarlier: false }] : [])
-			];
-		}
-	);
-	return { hops, traffic: earlier };
+	const others = wholePaths(traffic, stops, spans).flatMap(({ from, to, count, failures, isLost: lost, isEarlier }) => {
+		if (from.stop.isChosen && to.stop.isChosen) return [];
+		const shift = count > 0 && failures > 0 ? 4 : 0;
+		const answered = { hasFailed: false, isSilent: false, shift: -shift };
+		const failed = { hasFailed: true, lostAt: lost ? to.stop.machine : undefined, isSilent: true, shift };
+		return [
+			...(count > 0 ? [{ ...link(from, to, answered), width: widthOf(count), isEarlier }] : []),
+			...(failures > 0 ? [{ ...link(from, to, failed), width: 2, isEarlier: false }] : [])
+		];
+	});
+	return { hops, traffic: others };
+}
+
+type Traffic = IngressViewModel['traffic'];
+type PlacedTraffic = Omit<Traffic[number], 'from' | 'to'> & Record<'from' | 'to', PlacedStop>;
+
+/** Chooses the links to draw. A path is drawn from its client to its end, or not at all. */
+function wholePaths(traffic: Traffic, stops: readonly PlacedStop[], spans: readonly Span[]): PlacedTraffic[] {
+	const byKey = new Map(stops.map((one) => [one.stop.key, one]));
+	let links = traffic.flatMap((one): PlacedTraffic[] => {
+		const [from, to] = [byKey.get(one.from), byKey.get(one.to)];
+		// A link to a box further right would run along the others. That box's count shows its requests.
+		if (!from || !to || to.x > spans[to.stage]!.x) return [];
+		const count = to.stop.gate && to.stop.gate.action !== 'pass' ? 0 : one.count;
+		return count + one.failures > 0 ? [{ ...one, from, to, count }] : [];
+	});
+	// In a tangle, the stops beside the shown request keep their failures, and take turns with one other link each.
+	if (links.length > MAX_LINKS.untangled)
+		links = [...Map.groupBy(links, ({ from }) => from)].flatMap(([{ stop }, own], turn) =>
+			own.filter(({ failures }, i) => stop.isChosen || failures > 0 || i === turn % own.length)
+		);
+	const passesOn = new Set(traffic.map(({ from }) => from));
+	const isWhole = ({ from, to, failures }: PlacedTraffic): boolean =>
+		(from.stage === 0 || from.stop.isChosen || links.some((one) => one.to === from && one.count > 0)) &&
+		(failures > 0 || !passesOn.has(to.stop.key) || links.some((one) => one.from === to));
+	while (!links.every(isWhole)) links = links.filter(isWhole);
+	return links.length <= MAX_LINKS.drawn ? links : [];
 }

@@ -30,11 +30,11 @@ const ADDRESS = mono(11, 500);
 
 /** Summarises an interface's firewall: the open ports of a public interface, or the blocked ports of another. */
 export function rulesOf(
-	{ network, open, closed, isUfwOnly, isOn, isVeiled }: InterfaceAccess,
+	{ network, open, closed, isUfwOnly, isOn }: InterfaceAccess,
 	{ access }: IngressTexts
 ): Ranked[] {
 	if (open.length + closed.length === 0) {
-		if (isOn) return [{ text: access.on(isVeiled), font: NOTE, tone: 'ink', rank: 2 }];
+		if (isOn) return [{ text: access.on, font: NOTE, tone: 'ink', rank: 2 }];
 		return network === 'public' ? [{ text: access.none, font: STRONG, tone: 'ink', rank: 1 }] : [];
 	}
 	if (network === 'public') return [{ text: access.open(open, isUfwOnly), font: NOTE, tone: 'ink', rank: 1 }];

@@ -19,6 +19,8 @@ export interface PlacedPanel extends Box {
 export interface PanelOptions {
 	texts: IngressTexts;
 	age: string | undefined;
+	/** The sentences with the rules that decide where the port's tasks run. */
+	rules: readonly string[];
 	/** The height to keep free at the bottom, for the dial and the drop-down. */
 	reserved: number;
 	/** True if pressing a port sends a request. */
@@ -153,8 +155,12 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 		if (outcome.length === 0) outcome = paragraph([result], pad / 2);
 	}
 	const hasBlocks = (flight ?? burst) !== undefined && write(blocks, 2) > 0;
+	const writeRules = (): void => {
+		for (const text of options.rules) write([{ text, font: sans(px), tone: 'ink' }], pad / 2);
+	};
 	if (flight ?? burst) {
 		if (options.age) write([quiet(options.age)], 0);
+		writeRules();
 		if (flight?.entry) write([quiet(texts.entries[flight.entry])], pad / 2);
 		if (flight && !client && options.namesClient) write([quiet(texts.sentBy(flight))], pad / 2);
 	} else if (stages.length === 0) {
@@ -165,6 +171,7 @@ export function placePanel(view: IngressViewModel, frame: Frame, options: PanelO
 		write([{ text: texts.port(view.port!), font: sans(px + 1, 600), tone: 'ink' }], pad / 4);
 		const own = ports.filter(({ port }) => port === view.port);
 		write(own.length > 0 ? own.map((one) => strong(texts.leadsTo(one), 'ink')) : [quiet(texts.unpublished)], 2);
+		writeRules();
 	}
 	if (view.pending.length > 0) write([strong(texts.pending(view.pending), 'ink')], pad / 2);
 	if (view.starting.length > 0) write([strong(texts.starting(view.starting), 'ink')], pad / 2);
