@@ -58,7 +58,8 @@ export const replicas = {
 	share: (service: string, size: string): string[] => [`${size} for ${service}`, `${service}: ${size}`, size],
 	lacking: (size: string): string[] => [`${size} won't fit`, `+ ${size}`, size],
 	rule,
-	rulesSentence: ({ name, rules }: ServiceBand): string => `Rules for ${name}: ${rules.map(rule).join(', ')}.`,
+	rulesSentence: ({ name, rules }: Pick<ServiceBand, 'name' | 'rules'>): string =>
+		`Rules for ${name}: ${rules.map(rule).join(', ')}.`,
 	pending: (tasks: number): string => `${tasks} pending`,
 	/** Says that the scheduler has found no node, and briefly why, if there are reasons. */
 	noNode: (reasons: readonly string[]): string => `no node fits${reasons.length > 0 ? ` (${reasons.join('; ')})` : ''}`,
@@ -76,6 +77,7 @@ export const replicas = {
 	verdict,
 	chosen,
 	refusedFor: (task: string, reason: string): string => `not for ${task}: ${reason}`,
+	refusedBriefly: (task: string, reason: string): string => `${task}: ${reason}`,
 	/** Labels the task for which the scheduler has just chosen a node. */
 	goesTo: (node: string): string => `goes to ${node}`,
 	/** Labels the tasks on a machine that something has just happened to. */
@@ -115,6 +117,7 @@ export const replicas = {
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
 	counted: ({ counted, wanted }: ServiceBand): string =>
 		`docker service ls says ${counted}/${wanted}: it counts tasks on nodes that are down.`,
+	countedBriefly: ({ counted, wanted }: ServiceBand): string => `service ls still says ${counted}/${wanted}`,
 	/** The settings that aren't visible in a service's tasks. */
 	policies: ({ rules, pace, logDriver }: ServiceBand): string[] => [
 		...rules.map(rule),

@@ -65,6 +65,7 @@ export const replicas: ClusterTexts['replicas'] = {
 	verdict,
 	chosen,
 	refusedFor: (task, reason) => `${task} 不能放在这里：${reason}`,
+	refusedBriefly: (task, reason) => `${task}：${reason}`,
 	goesTo: (node) => `分配给 ${node}`,
 	turnover: { created: '刚创建', started: '刚启动', replaced: '正在被替换' },
 	tagged: (tasks, tag) => `${listSome(tasks).trimEnd()}：${tag}`,
@@ -91,6 +92,7 @@ export const replicas: ClusterTexts['replicas'] = {
 	asListed: '上次上报的数据',
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
 	counted: ({ counted, wanted }) => `docker service ls 显示 ${counted}/${wanted}，因为它把下线节点上的任务也算在内。`,
+	countedBriefly: ({ counted, wanted }) => `service ls 仍显示 ${counted}/${wanted}`,
 	policies: ({ rules, pace, logDriver }: ServiceBand): string[] => [
 		...rules.map(rule),
 		...(pace ? [`${batch(pace.parallelism, '更新')}${pace.delayMs > 0 ? `，间隔 ${lasting(pace.delayMs)}` : ''}`] : []),

@@ -68,6 +68,12 @@ describe('with two services that are stuck', () => {
 		expect(layoutOf(story, about('api')).rows.filter((row) => row.meter)).toEqual([]);
 	});
 
+	it.each([316, 290, 260, 230])("keeps the rules of both of the subject's services in %i px", (height) => {
+		expect(said(layoutOf(story, about('web', 'cache'), 974, height).panel.services)).toMatch(
+			/only on workers.*only on wrk1|only on wrk1.*only on workers/
+		);
+	});
+
 	it.each([{ isAsked: true }, { hidesDiagnosis: true }])('shows the rules, but no reasons with %o', (held) => {
 		const reasons = /left to reserve|needs node|no suitable node|won't fit/;
 		const both = (options: Partial<SceneOptions>): string[] => {
@@ -128,6 +134,14 @@ it("doesn't list a service under the stack before it", () => {
 	const { panel } = layoutOf(story);
 	const above = panel.labels.filter(({ y }) => y < panel.services.at(-1)!.y).map(({ text }) => text);
 	expect(above.slice(-2)).toEqual(['Stack shop', 'Not in a stack']);
+});
+
+it.each([
+	[974, 316],
+	[390, 180]
+])('names the task that a row refuses at %i × %i, even if there is only one service', (width, height) => {
+	const story = Story.swarm(1, 2).do(create('web', '--constraint node.labels.disk==ssd'));
+	for (const row of layoutOf(story, about('web'), width, height).rows) expect(said([row])).toMatch(/web\.1: \w/);
 });
 
 it('says that no CPU is left, instead of "only 0"', () => {

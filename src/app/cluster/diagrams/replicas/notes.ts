@@ -38,9 +38,11 @@ export function verdictOf(
 	const name = view.services.find((one) => one.name === task?.service)?.shortName ?? task?.service ?? '';
 	const wordings = t.verdict(finding, choice, name);
 	if (finding.refusal) {
-		// With several services, a bare reason would seem to be about the tasks in its row.
-		const named = task && view.services.length > 1 ? [t.refusedFor(task.shortName, wordings[0]!)] : [];
-		return { note: { wordings: [...named, ...wordings], tone: 'bad', sign: 'no' } };
+		// A bare reason would seem to be about the machine, or about the tasks in its row.
+		const isNamed = task && (!choice || view.services.length > 1);
+		const named = isNamed ? wordings.map((reason) => t.refusedFor(task.shortName, reason)) : [];
+		const brief = isNamed ? [t.refusedBriefly(task.shortName, wordings.at(-1)!)] : [];
+		return { note: { wordings: [...named, ...brief, ...wordings], tone: 'bad', sign: 'no' } };
 	}
 	if (choice?.nodeId !== nodeId) return { note: { wordings, tone: 'quiet' } };
 	return { note: { wordings, tone: 'good', sign: 'yes' }, traffic: 'to machine' };

@@ -14,7 +14,7 @@ import { labelAt, mono, sans, widthIn, type Font, type Label } from '../layout/l
 import type { Point } from '../motion.ts';
 import { BUTTON, SCALE_WIDTH } from '../play/controls.ts';
 import { DENSITIES } from './densities.ts';
-import type { Emphasis, Scene, Size } from './scene.ts';
+import { isRefused, type Emphasis, type Scene, type Size } from './scene.ts';
 import { seat, seated, taskItem, type TaskItem } from './seats.ts';
 import { Lines, NOTE_LINE } from '../layout/lines.ts';
 
@@ -46,9 +46,13 @@ export interface PanelPlan extends Extent {
 interface Detail {
 	/** Whether a service's cells have lines of their own, or stand beside its name if they fit there. */
 	cells: 'below' | 'beside';
-	/** Whether to say why a service isn't running, and which versions it has. */
+	/** Whether to say how a service is doing, and which versions it has. */
 	hasNotes: boolean;
-	/** How many of the subject's services show their rules. Without a subject, only Infinity shows any. */
+	/** True to shorten the note about `docker service ls`, and to leave out why other services are waiting. */
+	isBrief?: true;
+	/** True if a service with rules says what keeps it from running, even without notes. */
+	hasReasons?: true;
+	/** How many of the subject's services show their rules. Without a subject, it takes Infinity or a stuck task. */
 	ruled: number;
 	line: number;
 	gap: number;
@@ -58,14 +62,18 @@ interface Detail {
 	scaled?: string | undefined;
 }
 
+/** From the roomiest to the densest. The subject's rules and reasons are the last to go. */
 const DETAILS: readonly Detail[] = [
 	{ cells: 'below', hasNotes: true, ruled: Infinity, line: 18, gap: 10, tasks: 1 },
 	{ cells: 'below', hasNotes: true, ruled: 9, line: 18, gap: 6, tasks: 2 },
 	{ cells: 'beside', hasNotes: true, ruled: 9, line: 16, gap: 4, tasks: 2 },
 	{ cells: 'beside', hasNotes: true, ruled: 9, line: 15, gap: 1, tasks: 3 },
-	{ cells: 'beside', hasNotes: true, ruled: 1, line: 15, gap: 1, tasks: 3 },
-	{ cells: 'beside', hasNotes: false, ruled: 1, line: 15, gap: 1, tasks: 3 },
+	{ cells: 'beside', hasNotes: true, isBrief: true, ruled: 9, line: 15, gap: 1, tasks: 3 },
+	{ cells: 'beside', hasNotes: false, hasReasons: true, ruled: 9, line: 15, gap: 1, tasks: 3 },
+	{ cells: 'beside', hasNotes: false, hasReasons: true, ruled: 9, line: 14, gap: 0, tasks: 5 },
+	{ cells: 'beside', hasNotes: false, hasReasons: true, ruled: 1, line: 14, gap: 0, tasks: 5 },
 	{ cells: 'beside', hasNotes: false, ruled: 1, line: 14, gap: 0, tasks: 5 },
+	{ cells: 'beside', hasNotes: false, ruled: 1, line: 13, gap: 0, tasks: 6 },
 	{ cells: 'beside', hasNotes: false, ruled: 0, line: 14, gap: 0, tasks: 5 },
 	{ cells: 'beside', hasNotes: false, ruled: 0, line: 13, gap: 0, tasks: 6 },
 	{ cells: 'beside', hasNotes: false, ruled: 0, line: 13, gap: 0, tasks: 7 }
@@ -77,8 +85,10 @@ interface Card extends Detail {
 	hasRules: boolean;
 }
 
-function cardOf(detail: Detail, service: string, featured: readonly string[]): Card {
-	if (featured.length === 0) return { ...detail, size: 'usual', hasRules: detail.ruled === Infinity };
+/** @param isStuck true if a task of the service fits nowhere */
+function cardOf(detail: Detail, service: string, featured: readonly string[], isStuck: boolean): Card {
+	if (featured.length === 0)
+		return { ...detail, size: 'usual', hasRules: detail.ruled === Infinity || (isStuck && detail.ruled > 0) };
 	const rank = featured.indexOf(service);
 	if (rank >= 0) return { ...detail, size: 'large', hasRules: rank < detail.ruled };
 	const line = Math.min(detail.line, 15);
@@ -131,7 +141,10 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 		y = title.y;
 		const places = services.map((service) => {
 			const top = y;
-			const card = cardOf(detail, service.name, featured);
+			const isStuck = scenes.some(({ view }) =>
+				view.waiting.some((task) => task.service === service.name && isRefused(task))
+			);
+			const card = cardOf(detail, service.name, featured, isStuck);
 			const name = isNamed ? withoutStack(service) : service.shortName;
 			const crowd = max(scenes, ({ waiting }) => waiting.filter(({ task }) => task.service === service.name).length)!;
 			const density = DENSITIES[Math.max(detail.tasks, crowd > MAX_CELLS ? CELLS : crowd > MAX_NAMED ? SLOTS : 0)]!;
@@ -167,7 +180,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 					lines.add(texts.replicas.pending(pending.length), sans(11, 600), 'ink', { indent: SWATCH });
 				const noNode = detail.hasNotes && noNodeNote(band, scene, card, texts);
 				if (noNode) lines.add(noNode, sans(11), 'bad', { indent: SWATCH });
-				if (card.hasNotes)
+				if (card.hasNotes || (card.hasReasons && card.hasRules))
 					for (const [text, font] of problemsOf(band, scene, card, texts))
 						lines.add(text, font, 'bad', { indent: SWATCH });
 				return lines;
@@ -407,7 +420,7 @@ function noNodeNote(
 		({ service, state, placement, err }) =>
 			service === name && state === 'pending' && (placement ? !placement.choice : err.startsWith('no suitable node'))
 	);
-	if (!task || isAsked || isStill) return undefined;
+	if (!task || isAsked || isStill || (card.isBrief && card.size === 'small')) return undefined;
 	if (hidesReasons) return t.noNode([]);
 	if (card.size !== 'small') return task.placement && t.noNode([]);
 	const findings = task.placement?.nodes ?? [];
@@ -421,7 +434,7 @@ function noNodeNote(
 function problemsOf(
 	band: ServiceBand,
 	scene: Scene,
-	{ hasRules }: Card,
+	{ hasRules, hasNotes, isBrief }: Card,
 	{ replicas: t }: ClusterTexts
 ): [text: string, Font][] {
 	const { hidesReasons, isStill, view } = scene;
@@ -432,11 +445,13 @@ function problemsOf(
 	];
 	const hasVerdicts = view.waiting.some(({ service, placement }) => service === band.name && placement);
 	const settings = band.settings.filter(({ key }) => !(hasVerdicts || hasRules) || !PLACEMENT_KEYS.includes(key));
-	const miscounts = band.counted && !isStill ? [t.counted(band)] : [];
+	const miscounts = band.counted && hasNotes && !isStill ? [(isBrief ? t.countedBriefly : t.counted)(band)] : [];
 	return [
 		...(hidesReasons ? [] : settings).map((setting): [string, Font] => [settingText(setting), mono(11, 500)]),
-		...[...(isDoubtful(band, scene) ? [t.asListed] : []), ...(hidesReasons ? [] : reasons), ...miscounts].map(
-			(text): [string, Font] => [text, sans(11)]
-		)
+		...[
+			...(hasNotes && isDoubtful(band, scene) ? [t.asListed] : []),
+			...(hidesReasons ? [] : reasons),
+			...miscounts
+		].map((text): [string, Font] => [text, sans(11)])
 	];
 }

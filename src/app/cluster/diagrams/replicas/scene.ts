@@ -166,8 +166,7 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 		// A global service's task waits on its own node.
 		const stuck = moment || hidesReasons(options) ? undefined : node.tasks.filter(isInFocus).find(isRefused);
 		const placement = (stuck ?? explained)?.placement;
-		const placed = placement === explained?.placement ? explained : undefined;
-		const verdict = placement && verdictOf(placement, mark.nodeId, placed, view, texts);
+		const verdict = placement && verdictOf(placement, mark.nodeId, stuck ?? explained, view, texts);
 		const remark = verdict ?? (moment && remarkOf(moment, node, leader, texts));
 		const isSubject = remark?.traffic !== undefined || machines.has(own ?? '');
 		const isInvolved =
@@ -208,7 +207,7 @@ export function sceneOf(view: ReplicasViewModel, options: SceneOptions): Scene {
 	};
 }
 
-const isRefused = ({ state, placement }: TaskMark): boolean =>
+export const isRefused = ({ state, placement }: TaskMark): boolean =>
 	state === 'pending' && placement?.choice === undefined && placement !== undefined;
 
 /** Returns true if a task needs a word even while it's small. The row of one that's lost with its machine says so. */
