@@ -13,6 +13,8 @@ import { isUrgent } from './event-log.ts';
 const HIGHLIGHT_MS = 4000;
 /** How long the explanation line describes a name that is hovered in a terminal. */
 const HOVER_MS = 6000;
+/** For this long after a fault, hovering doesn't bring up older events, because the pointer has to rest somewhere. */
+const AFTER_FAULT_MS = 4000;
 
 /** Tracks the event in the explanation line, the highlights in the diagrams, and the selected viewpoint. */
 export class Selection {
@@ -37,6 +39,8 @@ export class Selection {
 	private isLookingBack = false;
 	private lessonHighlights: Highlights | undefined;
 	private highlightTimer: ReturnType<typeof setTimeout> | undefined;
+	/** The last fault, and the real time at which it was shown. */
+	private lastFault = { seq: 0, at: 0 };
 	private nameCache: { present: Facts['present']; names: NameIndex } | undefined;
 
 	constructor(private readonly facts: Pick<Facts, 'cluster' | 'past' | 'present'>) {}
@@ -54,8 +58,10 @@ export class Selection {
 
 	/** Pins an event while the pointer hovers over its item. An urgent event unpins it. */
 	pinOnHover(seq: number | undefined): void {
-		this.pin(seq);
-		this.isHoverPin = seq !== undefined;
+		const { lastFault } = this;
+		const isOldNews = seq !== undefined && seq < lastFault.seq && performance.now() - lastFault.at < AFTER_FAULT_MS;
+		this.pin(isOldNews ? undefined : seq);
+		this.isHoverPin = seq !== undefined && !isOldNews;
 	}
 
 	/** Shows the last event in the explanation line again. */
@@ -116,6 +122,7 @@ export class Selection {
 		for (const event of events) {
 			if (isNoise(event)) continue;
 			this.headline.apply(event, this.facts.past);
+			if (event.type === 'fault') this.lastFault = { seq: event.seq, at: performance.now() };
 			if (this.isHoverPin && isUrgent(event)) this.pin(undefined);
 		}
 		if (!this.isLookingBack) this.latest = this.headline.event;
