@@ -86,11 +86,13 @@ export interface PortSummary {
 	mode: 'ingress' | 'host';
 }
 
-/** One version of a service's task template, with its label for the diagrams. */
+/** One version of a service's task template, with its label and its look in the diagrams. */
 export interface ServiceVersion {
 	key: string;
 	image: string;
 	label: string;
+	/** True if its tasks are filled with the service's colour. Otherwise, they're light. */
+	isSolid: boolean;
 }
 
 export interface ServiceSummary {

@@ -37,6 +37,7 @@ export class Versions {
 	/** True if the tasks have different versions, so that labels should be shown. */
 	readonly matter: boolean;
 	private readonly labels: ReadonlyMap<string, string>;
+	private readonly solid: ReadonlySet<string>;
 	private readonly wantedKey: string;
 	private readonly toMove: ReadonlySet<string>;
 	private readonly service: ServiceSummary;
@@ -54,6 +55,7 @@ export class Versions {
 		const all = [...[...tasks].sort((a, b) => a.createdAt - b.createdAt), service];
 		const known = all.reduce((versions, one) => withVersion(versions, one), service.versions ?? []);
 		this.labels = new Map(known.map((version) => [version.key, labelAmong(version, known)]));
+		this.solid = new Set(known.filter(({ isSolid }) => isSolid).map(({ key }) => key));
 		this.matter = tasks.some((task) => !this.isWanted(task) && (isUpdating(service) || task.image !== service.image));
 		this.service = service;
 		this.replaced = tasks
@@ -70,6 +72,10 @@ export class Versions {
 	/** Returns a task's version label, or '' if labels aren't shown. */
 	labelOf(task: TaskSummary): string {
 		return this.matter ? (this.labels.get(templateKey(task)) ?? '') : '';
+	}
+
+	isSolid(task: TaskSummary): boolean {
+		return this.solid.has(templateKey(task));
 	}
 
 	/** Returns how a task differs from the other side of an update, if their tags don't tell. */
@@ -108,7 +114,7 @@ export function templateKey({ template, image }: Template): string {
 
 /**
  * Returns `known` with the template's version added, if it's new. The label is the image's tag, numbered if the tag
- * repeats: 'v3', 'v3 #2'.
+ * repeats: 'v3', 'v3 #2'. A version gets the look that the one it replaces doesn't have, and keeps it.
  * @param isInUse returns true if a version still has tasks
  */
 export function withVersion(
@@ -128,7 +134,9 @@ export function withVersion(
 		namesakes.length === 1 && first !== known.at(-1) && first!.image.startsWith(`${image}@`) && !isInUse(first!.key);
 	const number = new Set(namesakes.map(({ label }) => label)).size + 1;
 	const label = name !== '' && (!first || hasReturned) ? name : `${name} #${number}`.trim();
-	return [...known, { key, image, label }];
+	const replaced = known.findLast((version) => isInUse(version.key)) ?? known.at(-1);
+	const isSolid = hasReturned ? first!.isSolid : replaced?.isSolid === false;
+	return [...known, { key, image, label, isSolid }];
 }
 
 /**

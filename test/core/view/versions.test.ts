@@ -24,6 +24,20 @@ test("repeating an update or rolling back doesn't change the versions of running
 	}
 });
 
+test('a version keeps its look, which differs from that of the version it replaces', () => {
+	const story = Story.swarm(1, 2).do('docker service create -d --name web nigelpoulton/tu-demo:v1', 60);
+	const looks = [
+		'update -d --no-resolve-image --image nigelpoulton/tu-demo:v2',
+		'update -d --no-resolve-image --image nigelpoulton/tu-demo:v1',
+		'update -d --image httpd:2.4.16',
+		'rollback -d'
+	].map((command) => {
+		const [slot] = view(story.do(`docker service ${command} web`, 90)).services[0]!.slots;
+		return `${slot!.version} ${slot!.isSolid ? 'solid' : 'light'}`;
+	});
+	expect(looks).toEqual(['v2 solid', 'v1 light', 'httpd solid', 'v1 light']);
+});
+
 test('all tasks end up on the new version, even if the delay is changed during the update', () => {
 	const story = web().do('docker service update -d --image httpd:2.4.16 web', 10);
 	story.do('docker service update -d --update-delay 5s web', 3);

@@ -105,6 +105,7 @@ export interface SlotCell {
 	difference?: Difference | undefined;
 	/** True if the slot's task is running the service's current version. */
 	isUpdated: boolean;
+	isSolid: boolean;
 	imageAge?: TaskMark['imageAge'];
 	/** True while the slot is being updated. */
 	underWay: boolean;
@@ -202,6 +203,8 @@ export interface TaskMark {
 	difference?: Difference | undefined;
 	/** True if the task has its service's current version. */
 	isNewVersion: boolean;
+	/** The look of the task's version. See `ServiceVersion`. */
+	isSolid: boolean;
 	/** The task that this one replaces, if any. `node` is '' if it's unknown. */
 	replaces: { id: string; node: string; state: TaskStateName | '' } | undefined;
 	replacedBy: { id: string; node: string } | undefined;
@@ -532,6 +535,7 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 		version: versions?.labelOf(task) ?? '',
 		difference: versions?.differenceOf(task),
 		isNewVersion: service !== undefined && versions?.isWanted(task) === true,
+		isSolid: versions?.isSolid(task) ?? false,
 		replaces: replaced && {
 			id: replaced.id,
 			node: view.machineOfNode(replaced.nodeId),
@@ -595,6 +599,7 @@ function bandOf(
 	const slots = keys.map((key): SlotCell => {
 		// A slot can have two tasks during an update. Show the newer one.
 		const task = [...(bySlot.get(key) ?? [])].sort((a, b) => b.createdAt - a.createdAt)[0];
+		const shown = bySlot.get(key)?.findLast(runs);
 		return {
 			key,
 			slot: isReplicated ? Number(key) : 0,
@@ -604,6 +609,7 @@ function bandOf(
 			version: task ? versions.labelOf(task) : '',
 			difference: task && versions.differenceOf(task),
 			isUpdated: task?.state === 'running' && versions.isWanted(task),
+			isSolid: shown !== undefined && versions.isSolid(shown),
 			...(task && ages.has(task.id) && { imageAge: ages.get(task.id) }),
 			underWay:
 				updating &&
@@ -683,6 +689,7 @@ const BLANK = {
 	container: '',
 	version: '',
 	isNewVersion: true,
+	isSolid: false,
 	replaces: undefined,
 	replacedBy: undefined,
 	node: '',

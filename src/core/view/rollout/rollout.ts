@@ -30,7 +30,7 @@ export interface RolloutViewModel {
 
 /** The timeline of one service during one period of change (an episode). Times are in virtual ms. */
 export interface Rollout {
-	service: { id: string; name: string; seq: number | undefined };
+	service: { id: string; name: string; order: number; seq: number | undefined };
 	/** Start time of this episode. `earlier` and `later` are the start times of the adjacent episodes. */
 	start: number;
 	earlier: number | undefined;
@@ -95,11 +95,10 @@ export interface TaskBar {
 	difference?: Difference | undefined;
 	/** True if the task doesn't have the version that's being rolled out. */
 	isOld: boolean;
-	/**
-	 * Why the task is drawn in grey, if it is: the service wants another version by the end of the displayed range, or
-	 * the task's tag stands for a newer image by now.
-	 */
-	outdated: 'version' | 'image' | undefined;
+	/** The look of the task's version. See `ServiceVersion`. */
+	isSolid: boolean;
+	/** Set if a tag of the service stands for a newer image by now. */
+	imageAge?: 'old' | 'new';
 	phases: { phase: Phase; from: number; to: number }[];
 	routed: { from: number; to: number }[];
 	checks: TaskHistory['checks'];
@@ -225,6 +224,11 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const aim = milestones[0]?.service;
 	const wanted = templateKey(aim ?? histories.at(-1)?.task ?? service);
 	const wantedAtEnd = templateKey(milestones.at(-1)?.service ?? histories.at(-1)?.task ?? service);
+	const oldImages = new Set(
+		histories.filter(
+			({ task, digest }) => templateKey(task) === wantedAtEnd && hasOldImage(cluster, task.image, digest)
+		)
+	);
 	const labelOf = labelsOf(service, histories);
 	const started = isServer(service, all) ? 'starting' : 'running';
 	const inView = <Span extends { from: number; to: number }>(spans: readonly Span[]): Span[] =>
@@ -244,12 +248,8 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 			machine: pending && task.slot > 0 ? '' : machine,
 			...labelOf(history),
 			isOld: templateKey(task) !== wanted,
-			outdated:
-				templateKey(task) !== wantedAtEnd
-					? 'version'
-					: hasOldImage(cluster, task.image, history.digest)
-						? 'image'
-						: undefined,
+			...(oldImages.size > 0 &&
+				templateKey(task) === wantedAtEnd && { imageAge: oldImages.has(history) ? 'old' : 'new' }),
 			phases: clipped(
 				phases.map(({ t, phase }, i) => ({
 					phase: phase === 'started' ? started : phase,
@@ -292,7 +292,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const troubled = lost.length > 0 ? lost : histories.filter(({ isEvicted }) => isEvicted);
 	return {
 		...window,
-		service: { id: service.id, name: service.name, seq: cluster.seqOf(`service ${service.id}`) },
+		service: { id: service.id, name: service.name, order: service.order, seq: cluster.seqOf(`service ${service.id}`) },
 		status: state && holds ? state : isLeftDead ? 'given up' : statusOf(rows, culprit, histories, isSettled),
 		running: bars.filter((bar) => isUp(bar) && !paused.some(({ task }) => task.id === bar.id)).length,
 		nodes: [...new Set(troubled.map(({ machine }) => machine))].sort(byName),
@@ -335,13 +335,17 @@ function cutBy(failures: VisitLog['failures'], bars: readonly TaskBar[]): string
 function labelsOf(
 	service: ServiceSummary,
 	histories: readonly TaskHistory[]
-): (history: TaskHistory) => Pick<TaskBar, 'version' | 'difference'> {
+): (history: TaskHistory) => Pick<TaskBar, 'version' | 'difference' | 'isSolid'> {
 	// Pretend that the update is still running, so that a finished update keeps its version labels.
 	const versions = new Versions(
 		{ ...service, updateState: service.updateState.startsWith('rollback') ? 'rollback_started' : 'updating' },
 		histories.map(({ task }) => task)
 	);
-	return ({ task }) => ({ version: versions.labelOf(task), difference: versions.differenceOf(task) });
+	return ({ task }) => ({
+		version: versions.labelOf(task),
+		difference: versions.differenceOf(task),
+		isSolid: versions.isSolid(task)
+	});
 }
 
 const isUp = ({ end, phases }: TaskBar): boolean => !end && ['listening', 'running'].includes(phases.at(-1)!.phase);

@@ -3,6 +3,7 @@ import type { InterfaceAccess, FirewallGate } from '../../../core/view/ingress/a
 import type { IngressRequest, PublishedPort } from '../../../core/view/ingress/ingress.ts';
 import type { Burst } from '../../../core/view/ingress/standing-requests.ts';
 import { count } from './phrases.ts';
+import { replicas } from './replicas.ts';
 
 /** Formats a hop's destination, such as 'web.1 on wrk2'. */
 const receiver = ({ to, port, service, name }: Hop): string =>
@@ -59,6 +60,7 @@ const access = {
 export const ingress = {
 	access,
 	name: 'Ingress diagram',
+	version: replicas.version,
 	pressPort: 'Press a port to send a request.',
 	noTask: 'no task',
 	noService: {

@@ -104,7 +104,6 @@ export const rollout = {
 		starting: 'not listening yet',
 		listening: 'listening',
 		running: 'running',
-		version: 'version that gets replaced',
 		image: 'old image with the same tag',
 		stopping: 'stopping',
 		routed: 'gets requests',

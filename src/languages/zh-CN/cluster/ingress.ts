@@ -1,5 +1,6 @@
 import type { Hop } from '../../../core/trace-events.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
+import { replicas } from './replicas.ts';
 
 const receiver = ({ to, port, service, name }: Hop): string =>
 	!to ? service || name : to.kind === 'machine' ? `${to.name}:${port}` : `${to.machine} 上的 ${to.name}`;
@@ -33,6 +34,7 @@ const access: ClusterTexts['ingress']['access'] = {
 export const ingress: ClusterTexts['ingress'] = {
 	access,
 	name: '路由网格图',
+	version: replicas.version,
 	pressPort: '点击端口可以发送请求。',
 	noTask: '没有任务',
 	noService: { title: '还没有发布端口', text: '用 --publish 创建一个服务，就能在这里看到请求怎样到达它的任务。' },

@@ -100,7 +100,6 @@ export const rollout: ClusterTexts['rollout'] = {
 		starting: '尚未监听',
 		listening: '正在监听',
 		running: '正在运行',
-		version: '被替换的版本',
 		image: '同一标签的旧镜像',
 		stopping: '正在停止',
 		routed: '会收到请求',

@@ -30,12 +30,13 @@ it('marks the delay that the pause cut short, and not the one before it', () => 
 	);
 });
 
-it('greys the version that gets replaced, also in a rollback', () => {
-	const grey = ({ rows }: Rollout): string[] => [
-		...new Set(rows.flatMap(({ bars }) => bars.flatMap(({ version, outdated }) => (outdated ? version : []))))
-	];
+it('gives each version one look, also in a rollback, and names it in the legend', () => {
+	const looks = (rollout: Rollout): string[] =>
+		new RolloutLayout(rollout, { width: 900, height: 600, size: 'focus', reserved: 0 }, 'en').legend
+			.flatMap(({ key, text, isSolid }) => (key === 'listening' ? `${text} ${isSolid ? 'solid' : 'light'}` : []))
+			.sort();
 	expect(rolledBack.status).toBe('rollback_completed');
-	expect([grey(paused), grey(rolledBack)]).toEqual([['2.2.32'], ['2.4.16']]);
+	for (const rollout of [paused, rolledBack]) expect(looks(rollout)).toEqual(['2.2.32 light', '2.4.16 solid']);
 });
 
 it("labels versions by their images' names if those differ", () => {

@@ -30,7 +30,7 @@
 	let service = $derived(serviceStyle(order));
 	let [name] = $derived(labels);
 	let rx = $derived(Math.min(4, height / 4));
-	let share = $derived(['running', 'updated', 'old'].includes(look) ? 1 : look === 'coming' ? progress : 0);
+	let share = $derived(['running', 'solid', 'old'].includes(look) ? 1 : look === 'coming' ? progress : 0);
 	let bar = $derived({ y: height * (1 - share), width: name ? BAR : width, height: height * share });
 	let sign = $derived.by(() => {
 		if (look === 'over')
@@ -75,15 +75,15 @@
 		fill: var(--service);
 	}
 
-	.cell:not(.updated) .bar {
+	.cell:not(.solid) .bar {
 		fill-opacity: 0.4;
 	}
 
-	.updated {
+	.solid {
 		color: var(--on);
 	}
 
-	.updated .box {
+	.solid .box {
 		fill: var(--service);
 		stroke: var(--outline);
 	}

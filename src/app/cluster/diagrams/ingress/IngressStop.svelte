@@ -35,6 +35,7 @@
 			];
 		return [
 			stop.container ? `${stop.name} (${stop.container})` : stop.name,
+			task && t.version(task),
 			machine,
 			task && texts.replicas.state[task.state],
 			stop.count > 0 && t.answers(stop.count)

@@ -65,7 +65,7 @@ export interface PlacedStop extends Box {
 	/** The index of the stop's stage. */
 	stage: number;
 	kind: IngressStage['kind'];
-	/** The stop's name, followed by its count and its container's ID. */
+	/** The stop's name, followed by its version, its count and its container's ID. */
 	labels: Label[];
 	tag?: (Box & { label: Label }) | undefined;
 	isDimmed?: boolean;
@@ -93,6 +93,8 @@ const heightIn = (row: Box): number => Math.min(BOX.height, row.height - 2);
 const linesIn = (row: Box): number => Math.floor((row.height - 2 + BOX.gap) / (heightIn(row) + BOX.gap));
 const countOf = (count: number, { hasUnit }: Form, texts: IngressTexts): string =>
 	count === 0 ? '' : hasUnit ? texts.served(count) : `×${count}`;
+const versionOf = ({ task }: Stop, { naming, hasCounts }: Form, texts: IngressTexts): string =>
+	task && hasCounts && naming !== 'slot' ? texts.version(task) : '';
 const tagWidth = (tag: string): number => widthIn(tag, STRONG) + 8;
 
 function nameOf(
@@ -143,7 +145,8 @@ export function planColumns(
 			// In a roomy form, a task has room for a count from the start, so the first requests move nothing.
 			const least = form.words === 'all' && stage.kind === 'tasks' ? countOf(10, form, texts) : '';
 			const widthOf = (stop: Stop): number => {
-				const name = widthIn(nameOf(stop, stage.kind, form, texts), NAME);
+				const version = widthIn(versionOf(stop, form, texts), ID);
+				const name = widthIn(nameOf(stop, stage.kind, form, texts), NAME) + (version && version + BOX.inset);
 				const count = Math.max(widthIn(least, NOTE), widthIn(countOf(stop.count, form, texts), NOTE));
 				const extra = !hasCounts ? 0 : stop.tag ? tagWidth(stop.tag) : count && count + BOX.inset;
 				return name + extra > 0
@@ -218,8 +221,10 @@ export function placeColumn(
 			const [y, right] = [at.y + (height - (hasIds ? LINE : 0)) / 2, at.x + box];
 			const count = hasCounts && !stop.tag ? countOf(stop.count, form, texts) : '';
 			const inset = kind === 'tasks' ? BOX.afterBar : BOX.inset + Number(kind === 'client');
+			const name = labelAt(nameOf(stop, kind, form, texts), at.x + inset, y, NAME, 'inherit');
 			const labels = [
-				labelAt(nameOf(stop, kind, form, texts), at.x + inset, y, NAME, 'inherit'),
+				name,
+				labelAt(versionOf(stop, form, texts), name.x + name.width + BOX.inset, y, ID, 'inherit'),
 				labelAt(count, right - BOX.inset - widthIn(count, NOTE), y, NOTE, 'inherit'),
 				labelAt(hasIds ? (stop.container ?? '') : '', at.x + inset, y + LINE, ID, 'inherit')
 			].filter(({ text }) => text !== '');

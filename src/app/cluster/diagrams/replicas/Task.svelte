@@ -82,7 +82,7 @@
 		color: var(--ink);
 	}
 
-	.updated .icon {
+	.solid .icon {
 		color: var(--panel);
 	}
 

@@ -8,7 +8,7 @@ import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
 import { refusalsIn } from '../../../../core/view/text/findings.ts';
 import { errorText } from '../../../../core/view/text/trace-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import type { TaskStyle } from '../glyphs/task-style.ts';
+import { runningStyle, type TaskStyle } from '../glyphs/task-style.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { labelAt, mono, sans, widthIn, type Font, type Label } from '../layout/labels.ts';
 import type { Point } from '../motion.ts';
@@ -268,14 +268,8 @@ function head({ view, isAsked }: Scene, lines: Lines, detail: Detail, { replicas
 	return { labels: lines.labels, managers, bottom };
 }
 
-const lookOf = ({ running, isUpdated, version, state, imageAge }: SlotCell): TaskStyle =>
-	running
-		? (imageAge ? imageAge === 'new' : isUpdated && version !== '')
-			? 'updated'
-			: 'running'
-		: state === 'complete'
-			? 'done'
-			: 'ghost';
+const lookOf = (slot: SlotCell): TaskStyle =>
+	slot.running ? runningStyle(slot) : slot.state === 'complete' ? 'done' : 'ghost';
 
 /** Returns a service as the managers list it. The panel is theirs, so it doesn't know what they haven't noticed. */
 function asListed(band: ServiceBand): ServiceBand {
@@ -342,7 +336,7 @@ function summary(
 	} else if (band.slots.length > MAX_CELLS) {
 		let from = lines.x + SWATCH;
 		const looks = Map.groupBy(band.slots, lookOf);
-		for (const look of ['updated', 'running', 'done', 'ghost'] as const) {
+		for (const look of ['solid', 'running', 'done', 'ghost'] as const) {
 			const share = (cellRoom * (looks.get(look)?.length ?? 0)) / band.slots.length;
 			if (share > 0) cells.push({ x: from, y: lines.y + 1, width: share, height: size, look });
 			from += share;

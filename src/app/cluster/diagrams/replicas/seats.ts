@@ -126,7 +126,7 @@ export function looksSame(a: TaskItem & Box, b: TaskItem & Box): boolean {
 		one.since === other.since &&
 		one.startsAt === other.startsAt &&
 		one.version === other.version &&
-		one.isNewVersion === other.isNewVersion &&
+		one.isSolid === other.isSolid &&
 		one.isPaused === other.isPaused &&
 		a.labels.length === b.labels.length &&
 		a.labels.every(({ text }, i) => text === b.labels[i]!.text)

@@ -5,7 +5,7 @@
 
 	interface Props {
 		phase: Phase;
-		isOld: boolean;
+		isSolid: boolean;
 		span: Span;
 		y: number;
 		height: number;
@@ -13,11 +13,11 @@
 		patterns: string;
 	}
 
-	let { phase, isOld, span, y, height, patterns }: Props = $props();
+	let { phase, isSolid, span, y, height, patterns }: Props = $props();
 </script>
 
 <rect
-	class={[phase, { old: isOld, thin: height < 8 }]}
+	class={[phase, { solid: isSolid, thin: height < 8 }]}
 	x={span[0]}
 	y={y - height / 2}
 	width={span[1] - span[0]}
@@ -42,10 +42,11 @@
 
 	.listening,
 	.running {
-		fill: var(--d1);
+		fill: color-mix(in srgb, var(--service) 28%, var(--panel));
+		stroke: var(--service);
 	}
 
-	.old:is(.listening, .running) {
-		fill: color-mix(in srgb, var(--hatch) 55%, var(--panel));
+	.solid:is(.listening, .running) {
+		fill: var(--service);
 	}
 </style>

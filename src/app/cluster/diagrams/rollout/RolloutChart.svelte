@@ -13,6 +13,7 @@
 	import Drawing from '../frame/Drawing.svelte';
 	import { enlarger } from '../frame/enlarge.ts';
 	import Labels from '../glyphs/Labels.svelte';
+	import { serviceStyle } from '../glyphs/service-style.ts';
 	import CheckMark from './CheckMark.svelte';
 	import { chartLabel } from './labels.ts';
 	import type { Span } from './lanes.ts';
@@ -29,6 +30,7 @@
 	let { rollout, room, language, onfocus, onlook }: Props = $props();
 	const patterns = $props.id();
 	let texts = $derived(CLUSTER_TEXTS[language].rollout);
+	let colours = $derived(serviceStyle(rollout.service.order));
 	const enlarge = enlarger();
 	let { layout, space, zoom } = $derived(
 		enlarge(room, { minWidth: 740 }, (width) => {
@@ -90,7 +92,7 @@
 			</pattern>
 		{/each}
 	</defs>
-	<g class="chart">
+	<g class="chart" style:--service={colours.fill}>
 		<g
 			data-mark="service {rollout.service.id}"
 			data-seq={rollout.service.seq}
@@ -163,26 +165,19 @@
 				{/if}
 			{/each}
 		</g>
-		<g class="labels" aria-hidden="true">
+		<g class="labels" style:color={colours.onFill} aria-hidden="true">
 			{#if hoveredTime !== undefined}<path
 					class="pole"
 					d="M{layout.x(hoveredTime)} {top}V{bottom}"
 					stroke-dasharray="3 3"
 				/>{/if}
-			{#each layout.legend as { key, x, y } (key)}
+			{#each layout.legend as { key, isSolid, x, y }, i (i)}
 				{#if key === 'routed'}
 					<path class="routed" d="M{x} {y}h17" />
 				{:else if key === 'passed' || key === 'failed' || key === 'ignored'}
 					<CheckMark x={x + 11} {y} result={key} height={12} />
 				{:else}
-					<PhaseBox
-						phase={key === 'version' || key === 'image' ? 'running' : key}
-						isOld={key === 'version' || key === 'image'}
-						span={[x, x + 17]}
-						{y}
-						height={10}
-						{patterns}
-					/>
+					<PhaseBox phase={key} {isSolid} span={[x, x + 17]} {y} height={10} {patterns} />
 				{/if}
 			{/each}
 			<Labels labels={layout.labels.placed} />

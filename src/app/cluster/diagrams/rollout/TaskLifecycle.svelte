@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
 	import { hasCompleted, type TaskBar } from '../../../../core/view/rollout/rollout.ts';
+	import { runningStyle } from '../glyphs/task-style.ts';
 	import CheckMark from './CheckMark.svelte';
 	import type { BarLayout } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';
@@ -33,7 +34,7 @@
 >
 	{#each place.brackets as bracket, i (i)}<WaitBracket {bracket} height={Math.min(8, height)} />{/each}
 	{#each place.phases as one, i (i)}
-		<PhaseBox phase={one.phase} span={one.span} isOld={bar.outdated !== undefined} {y} {height} {patterns} />
+		<PhaseBox phase={one.phase} span={one.span} isSolid={runningStyle(bar) === 'solid'} {y} {height} {patterns} />
 	{/each}
 	{#each place.routed as [from, to], i (i)}
 		<path class="routed" d="M{from} {y + height / 2 + line * 1.1}H{to}" stroke-width={line} />

@@ -6,6 +6,7 @@ import {
 	isOnSilentNode,
 	MOMENT_MS,
 	nextWait,
+	type Phase,
 	type TaskBar,
 	type Rollout,
 	type UpdateState,
@@ -15,12 +16,21 @@ import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts'
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
 import { isStrip, type DiagramSize } from '../diagram-props.ts';
+import { runningStyle } from '../glyphs/task-style.ts';
 import type { Label } from '../layout/labels.ts';
 import { wrap } from '../layout/text.ts';
 import { chartLabel, LabelSpace, LINE, PX, widthOf, type Look } from './labels.ts';
 import { bracketOf, isIdle, lanesOf, PITCH, placeBar, type BarLayout, type Bracket, type Span } from './lanes.ts';
 
-export type LegendKey = keyof ClusterTexts['rollout']['legend'];
+type LegendKey = Exclude<keyof ClusterTexts['rollout']['legend'], 'image'>;
+
+interface LegendEntry {
+	key: LegendKey;
+	text: string;
+	isSolid: boolean;
+}
+
+const isUp = ({ phase }: { phase: Phase }): boolean => phase === 'listening' || phase === 'running';
 
 export interface RolloutSpace {
 	width: number;
@@ -52,7 +62,7 @@ export class RolloutLayout {
 	readonly brackets: Bracket[] = [];
 	readonly bars: { bar: TaskBar; place: BarLayout }[] = [];
 	readonly strips: { row: VisitorsRow; y: number; served: Span[]; failed: Span[]; waited: Span[] }[] = [];
-	readonly legend: { key: LegendKey; x: number; y: number }[] = [];
+	readonly legend: (LegendEntry & { x: number; y: number })[] = [];
 	/** The horizontal ranges during which the update was paused or rolling back. */
 	readonly bands: Span[];
 	readonly grid: number[] = [];
@@ -113,9 +123,9 @@ export class RolloutLayout {
 				if (this.hasRoomFor(this.linesOf(text).length * LINE)) this.paragraph(text, 'strong');
 		for (const line of this.hasRoomFor(legend.length * (LINE + 2)) ? legend : []) {
 			const y = this.nextLine(LINE + 2);
-			for (const { key, x, text } of line) {
-				this.legend.push({ key, x, y });
-				this.labels.putAt(text, x + 22, y, 'quiet');
+			for (const entry of line) {
+				this.legend.push({ ...entry, y });
+				this.labels.putAt(entry.text, entry.x + 22, y, 'quiet');
 			}
 		}
 		this.height = Math.floor(this.height + 6);
@@ -262,9 +272,9 @@ export class RolloutLayout {
 			const wordings = isIdle(wait) ? texts.wait(wait) : texts.wait(wait).slice(0, -1);
 			labels.put(wordings, inside([Math.max(pulled, x(wait.from)), x(to)]), y, 'quiet', true);
 		}
-		const isSolid = ({ phase }: (typeof phases)[number]): boolean => phase === 'listening' || phase === 'running';
-		if (!phases.some((one) => isSolid(one) && labels.put(names, inside(one.span), y, bar.outdated ? 'ink' : 'inverse')))
-			phases.some((one) => !isSolid(one) && labels.put(names, inside(one.span), y, 'ink', true));
+		const tone = runningStyle(bar) === 'solid' ? 'inherit' : 'ink';
+		if (!phases.some((one) => isUp(one) && labels.put(names, inside(one.span), y, tone)))
+			phases.some((one) => !isUp(one) && labels.put(names, inside(one.span), y, 'ink', true));
 		const after = Math.max(span[1], ...brackets.map(({ to }) => to)) + 9;
 		for (const one of phases)
 			if (one.phase === 'pulling' || one.phase === 'starting')
@@ -327,24 +337,30 @@ export class RolloutLayout {
 	}
 
 	/** Returns the legend's entries, wrapped into lines. Only symbols that appear in the chart are included. */
-	private legendLines(): { key: LegendKey; text: string; x: number }[][] {
-		const used = new Set<LegendKey>();
+	private legendLines(): (LegendEntry & { x: number })[][] {
+		const { legend } = this.texts;
+		const used = new Map<string, LegendEntry>();
+		const use = (key: LegendKey, text = legend[key], isSolid = false): void =>
+			void used.set(`${text} ${isSolid}`, { key, text, isSolid });
 		for (const bar of this.rollout.rows.flatMap(({ bars }) => bars)) {
 			const { phases, checks, routed } = placeBar(bar, this.rollout, this.x, 0, 0, 0);
-			for (const { phase } of phases)
-				used.add(bar.outdated && (phase === 'listening' || phase === 'running') ? bar.outdated : phase);
-			for (const { result } of checks) used.add(result);
-			if (routed.length > 0) used.add('routed');
+			const version = bar.imageAge === 'old' ? legend.image : this.texts.bar({ ...bar, machine: '' });
+			for (const one of phases)
+				if (isUp(one)) use(one.phase, version || legend[one.phase], runningStyle(bar) === 'solid');
+				else use(one.phase);
+			for (const { result } of checks) use(result);
+			if (routed.length > 0) use('routed');
 		}
-		const lines: { key: LegendKey; text: string; x: number }[][] = [];
+		const order = Object.keys(legend);
+		const lines: (LegendEntry & { x: number })[][] = [];
 		let x = Infinity;
-		for (const [key, text] of Object.entries(this.texts.legend) as [LegendKey, string][]) {
-			if (!used.has(key)) continue;
+		for (const entry of [...used.values()].sort((a, b) => order.indexOf(a.key) - order.indexOf(b.key))) {
+			const { text } = entry;
 			if (x + 22 + widthOf(text) > this.edge) {
 				lines.push([]);
 				x = PAD;
 			}
-			lines.at(-1)!.push({ key, text, x });
+			lines.at(-1)!.push({ ...entry, x });
 			x += 30 + widthOf(text);
 		}
 		return lines;
