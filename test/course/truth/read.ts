@@ -78,10 +78,15 @@ export function statementsIn(html: string): Statement[] {
 			add(element, sentencesOf(lines.join(' ')));
 		} else if (element.getAttribute('role') !== 'region') add(element, sentencesOf(text));
 	}
-	// Grey has two meanings in Rollout, which the legend names.
-	const grey = html.includes('old image with the same tag') ? 'grey, perhaps for its image' : 'grey';
-	for (const bar of document.querySelectorAll('[data-on] > rect.listening, [data-on] > rect.running'))
-		add(bar, [`(a bar in ${bar.classList.contains('old') ? grey : 'blue'})`]);
+	// The bars' looks tell versions apart, unless the legend says that they stand for a tag's images.
+	const hasImages = html.includes('old image with the same tag');
+	const [first, ...bars] = hasImages
+		? []
+		: document.querySelectorAll('[data-on] > rect.listening, [data-on] > rect.running');
+	for (const bar of bars) {
+		const isAlike = bar.classList.contains('solid') === first!.classList.contains('solid');
+		add(bar, [`(a bar ${isAlike ? 'like' : 'unlike'} that of ${first!.parentElement!.getAttribute('data-mark')})`]);
+	}
 	for (const { stop, text } of arrowsIn(document)) add(stop, [text]);
 	return found;
 }

@@ -56,11 +56,19 @@ function isTaskAt(real: Reality, id: string, machine: string, words: string): Ve
 	return task && (machine === '' || real.machineOf(task) === machine) && isInState(real, task, words);
 }
 
-/** A bar's colour says whether the service wants the task's version. */
-function isPainted(real: Reality, id: string, colour: string): Verdict {
+/** Tasks of one version look alike. There are only two looks, so those of different versions may, too. */
+function isPainted(real: Reality, ids: readonly string[], isAlike: boolean): Verdict {
+	const [one, other] = ids.map((id) => real.store?.get('task', id));
+	if (!one || !other) return undefined;
+	if (!isDeepStrictEqual(one.spec, other.spec)) return isAlike ? undefined : true;
+	// New ports also make a new version, but aren't part of a task's spec.
+	return one.specVersion?.index === other.specVersion?.index ? isAlike : undefined;
+}
+
+function hasWantedVersion(real: Reality, id: string): Verdict {
 	const task = real.store?.get('task', id);
 	const service = real.store?.get('service', task?.serviceId ?? '');
-	if (!task || !service || colour.includes('perhaps')) return undefined;
+	if (!task || !service) return undefined;
 	const isSame = (change: object): boolean =>
 		isDeepStrictEqual({ ...task.spec, ...change }, { ...service.spec.task, ...change }) &&
 		isDeepStrictEqual(task.endpoint?.spec?.ports ?? [], service.spec.endpoint?.ports ?? []);
@@ -69,7 +77,7 @@ function isPainted(real: Reality, id: string, colour: string): Verdict {
 	// The store has also given the service's new ports to some tasks that it has replaced for them.
 	const isReplaced = task.desiredState === 'SHUTDOWN' && task.specVersion?.index !== service.specVersion?.index;
 	if (isReplaced && isSame({})) return undefined;
-	return isSame({}) === (colour === 'blue');
+	return isSame({});
 }
 
 /** Checks "old settings" and the like. During a rollback, it's the old version that the service wants. */
@@ -77,7 +85,7 @@ function isVersion(real: Reality, id: string, age: string, what: string): Verdic
 	const task = real.store?.get('task', id);
 	const service = real.store?.get('service', task?.serviceId ?? '');
 	if (!task || !service) return undefined;
-	const isWanted = isPainted(real, id, 'blue');
+	const isWanted = hasWantedVersion(real, id);
 	if (isWanted === undefined) return undefined;
 	const isRollback = service.updateStatus?.state?.startsWith('ROLLBACK') ?? false;
 	const [own, wanted] = [task.spec, service.spec.task].map(({ container }) => container!.image);
@@ -92,7 +100,7 @@ function isUpdatedCount(real: Reality, service: string, count: number): boolean 
 	const verdicts = real
 		.tasks(service)
 		.filter(({ status, desiredState }) => status.state === 'RUNNING' && desiredState === 'RUNNING')
-		.map(({ id }) => isPainted(real, id, 'blue'));
+		.map(({ id }) => hasWantedVersion(real, id));
 	return count >= verdicts.filter(Boolean).length && count <= verdicts.filter((one) => one !== false).length;
 }
 
@@ -238,7 +246,9 @@ export const TASK_CLAIMS: Claim[] = [
 			return task && known.some(({ node }) => node.hostname === machine);
 		}
 	),
-	claim('colour', /^\(a bar in (.+)\)$/, (real, [colour], at) => isPainted(real, at.task, colour)),
+	claim('colour', /^\(a bar (like|unlike) that of task (\S+)\)$/, (real, [how, other], at) =>
+		isPainted(real, [at.task, other], how === 'like')
+	),
 	claim('version', /^(old|new) (settings|image)$/, (real, [age, what], { task }) => isVersion(real, task, age, what)),
 	claim('update', /^(?:updating to .+|rolling back)$/, (real, _, { service, text }) =>
 		service ? updateOf(real, service) === (text === 'rolling back' ? 'ROLLBACK_STARTED' : 'UPDATING') : undefined
