@@ -1,5 +1,5 @@
 import type { Scene } from '../../../core/view/slow-motion.ts';
-import { addressOf } from '../../../core/view/ingress/standing-requests.ts';
+import { summarizeRequest } from '../../../core/view/requests/request-summary.ts';
 import { list } from './phrases.ts';
 
 /** What the explanation line says while slow motion holds time. */
@@ -7,7 +7,7 @@ export const slowMotion = {
 	skips: ' · any key skips it',
 	beat(scene: Scene): string {
 		if (scene.is === 'trip')
-			return `${scene.nth > 1 ? `Request ${scene.nth}` : 'Your request'} goes to ${addressOf(scene.journey)}`;
+			return `${scene.nth > 1 ? `Request ${scene.nth}` : 'Your request'} goes to ${summarizeRequest(scene.journey).address}`;
 		const { machine, topic } = scene;
 		if (scene.is === 'timeout') return `${machine} hasn't heard from a leader, so it becomes a candidate`;
 		if (scene.is === 'ask')

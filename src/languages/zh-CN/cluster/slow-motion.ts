@@ -1,11 +1,11 @@
-import { addressOf } from '../../../core/view/ingress/standing-requests.ts';
+import { summarizeRequest } from '../../../core/view/requests/request-summary.ts';
 import type { slowMotion as english } from '../../en/cluster/slow-motion.ts';
 
 export const slowMotion: typeof english = {
 	skips: ' · 按任意键跳过',
 	beat(scene) {
 		if (scene.is === 'trip')
-			return `${scene.nth > 1 ? `第 ${scene.nth} 个请求` : '你的请求'}发往 ${addressOf(scene.journey)}`;
+			return `${scene.nth > 1 ? `第 ${scene.nth} 个请求` : '你的请求'}发往 ${summarizeRequest(scene.journey).address}`;
 		const { machine, topic } = scene;
 		if (scene.is === 'timeout') return `${machine} 一直没收到领导者的消息，于是成为候选者`;
 		if (scene.is === 'ask')
