@@ -41,7 +41,8 @@ function reloadStyleSheet(href: string): Promise<void> {
 	return new Promise((resolve, reject) => {
 		link.onload = () => resolve();
 		link.onerror = () => reject(new Error(`Unable to preload CSS for ${href}`));
-		if (old) old.replaceWith(link);
+		// The old link stays, because another module's retry may be waiting for it.
+		if (old) old.after(link);
 		else document.head.append(link);
 	});
 }
