@@ -1,5 +1,6 @@
 // Compares each text on the page with the claim that it makes, and keeps the counts.
 import type { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import type { Beat } from '../../../src/core/view/slow-motion.ts';
 import type { Claim, Verdict } from './claim.ts';
 import { MACHINE_CLAIMS } from './machine-claims.ts';
 import { atRandomMoments } from './moments.ts';
@@ -61,13 +62,13 @@ export class Audit {
 	 * @param rate the average number of looks after a command
 	 * @returns a function that takes another look right now
 	 */
-	watch(play: LessonPlay, seed: string, rate: number): (isAsked: boolean) => void {
+	watch(play: LessonPlay, seed: string, rate: number): (isAsked: boolean, beat?: Beat) => void {
 		const real = new Reality(play.world);
 		const show = watchPage(play);
-		const look = (isAsked: boolean): void => {
+		const look = (isAsked: boolean, beat?: Beat): void => {
 			this.tally.moments++;
 			if (real.events('command').length > real.events('command.end').length) this.tally.inCommands++;
-			for (const { where, form, html } of show(isAsked)) {
+			for (const { where, form, html } of show(isAsked, beat)) {
 				const place = where === 'line' ? where : form === 'full' ? 'picture' : 'text version';
 				for (const statement of statementsIn(html)) {
 					const { text } = statement;

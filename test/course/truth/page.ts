@@ -12,6 +12,7 @@ import { Lazy } from '../../../src/app/ui/loading/lazy.svelte.ts';
 import type { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { awaitsAttempt, stepSubject } from '../../../src/core/lesson/run/step-picture.ts';
+import type { Beat } from '../../../src/core/view/slow-motion.ts';
 import { subjectIn } from '../../../src/core/view/subject.ts';
 import { ageOf } from '../../../src/languages/narration/age.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
@@ -41,17 +42,22 @@ function marginOf({ world, runner }: LessonPlay): Margin | undefined {
 }
 
 /** Returns a function that renders the line, and four diagrams with their text versions. */
-export function watchPage(play: LessonPlay): (isAsked: boolean) => Shown[] {
+export function watchPage(play: LessonPlay): (isAsked: boolean, beat?: Beat) => Shown[] {
 	const { world, runner } = play;
 	const machines = world.machines.map(({ hostname, address, role }) => ({ name: hostname, address, role }));
 	const news = watchNews(world);
-	return (isAsked) => {
+	return (isAsked, beat) => {
 		const cluster = world.view;
 		const state = runner.state.steps[runner.state.current];
 		const subject = subjectIn(cluster, stepSubject(runner.step, state), undefined);
 		const props: Omit<DiagramProps, 'form'> = {
 			...{ source: { cluster }, now: world.sim.now, machines, language: 'en' },
-			...{ subject, isAsked, hidesDiagnosis: awaitsAttempt(runner.step, state, cluster) },
+			...{
+				subject,
+				isAsked,
+				...(beat && { live: { beat } }),
+				hidesDiagnosis: awaitsAttempt(runner.step, state, cluster)
+			},
 			...{ speed: 1, playing: false, narrow: false, watch: () => ignore, onpick: ignore, onmenu: ignore }
 		};
 		const diagrams = (['replicas', 'raft', 'ingress', 'rollout'] as const).flatMap((where) =>
@@ -66,7 +72,8 @@ export function watchPage(play: LessonPlay): (isAsked: boolean) => Shown[] {
 				return { where, form, html: render(Panel, { props: { ...props, form }, context: new Map() }).body };
 			})
 		);
-		const line = news.headline(subject).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+		const said = beat ? CLUSTER_TEXTS.en.slowMotion.beat(beat) : news.headline(subject);
+		const line = said.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 		return [...diagrams, { where: 'line', form: 'text', html: `<p data-line>${line}</p>` }];
 	};
 }

@@ -59,7 +59,20 @@ const followers = (real: Reality): string[] =>
 
 const LABELS: Record<string, string> = { create: 'new', update: 'set', 'roll back': 'back', drain: 'drain' };
 
+const isCandidate = (real: Reality, machine: string): boolean =>
+	real.events('raft.role').findLast(({ where }) => where === machine)?.role === 'candidate';
+
 export const RAFT_CLAIMS: Claim[] = [
+	claim('beat', /^(\w+) (?:hasn't heard from a leader, so it becomes|asks the other managers for)/, (real, [name]) =>
+		isCandidate(real, name)
+	),
+	claim('beat', /^(\w+)'s answer goes back to (\w+)$/, (real, [voter, name]) => {
+		return isCandidate(real, name) && votesFor(real, name).some(({ where }) => where === voter);
+	}),
+	claim('beat', /^(\w+) (?:sends the change to|waits until a majority has confirmed)/, (real, [name]) => {
+		const { log } = real.manager(name)!.raft.raft;
+		return real.leaders.includes(name) && log.lastIndex() > log.committed;
+	}),
 	claim('log', /^Log: (\d+)\|(\d+)\|[^|]*\|(.*)$/, (real, [index, term, cells], { head }) => {
 		const verdicts = cells.split('|').map((cell, i) => isCell(real, head[3 + i]!, +index, +term, cell));
 		return verdicts.includes(false) ? false : verdicts.includes(true) || undefined;

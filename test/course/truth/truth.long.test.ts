@@ -7,10 +7,12 @@ import { testCurious } from '../../../src/cli/lessons/curious/curious-learner.ts
 import { TerminalPlay } from '../../../src/cli/lessons/curious/terminal-play.ts';
 import { solutionOf, type Action, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import type { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import type { World } from '../../../src/core/world/world.ts';
 import { isChosen } from '../chosen.ts';
 import { courseLesson } from '../course.ts';
 import { guidedLessons } from '../guided.ts';
 import { Audit } from './audit.ts';
+import { atEveryBeat } from './beats.ts';
 import { spyOnSwarmNodes } from './reality.ts';
 
 const PLAYS = process.env['PLAYS']?.split(',').map(Number) ?? [2];
@@ -29,6 +31,7 @@ const KINDS = [
 	'port',
 	'request',
 	'arrow',
+	'beat',
 	'why',
 	'all succeed',
 	'hanging',
@@ -118,6 +121,32 @@ test('arrows and counts are true while every node forwards, and a node with a ta
 	looks(8, 3);
 	play.type([fault('power off wrk1')]);
 	looks(20, 1.5);
+	expect(audit.falseClaims()).toEqual([]);
+});
+
+test('what the page says is true at every beat of slow motion', () => {
+	const [play, twin] = [0, 1].map(() => TerminalPlay.at(lessonOf('swarm-mesh'), 0)) as [TerminalPlay, TerminalPlay];
+	const look = audit.watch(play, SEED, 0);
+	for (const one of [play, twin])
+		one.type([
+			run('docker service create --name web --replicas 3 -p 8080:80 traefik/whoami'),
+			run('docker node promote wrk1 wrk2'),
+			wait(10)
+		]);
+	const beatsOf = (act: (world: World) => void): string[] => {
+		const beats: string[] = [];
+		atEveryBeat([play.world, twin.world], act, 40_000, (beat) => {
+			beats.push(beat.is);
+			look(false, beat);
+		});
+		return beats;
+	};
+	const command = (line: string): string[] => beatsOf((world) => world.run('mgr1', line, () => {}));
+	const breaking = (text: string): string[] => beatsOf((world) => void world.fault(text));
+	expect(command('docker service scale web=4')).toEqual(['ask', 'answer']);
+	expect(command('curl wrk1:8080; curl wrk2:8080; curl wrk1:81')).toEqual(['trip', 'trip', 'trip']);
+	expect(breaking('partition mgr1 | wrk1 wrk2')).toEqual(expect.arrayContaining(['timeout', 'ask', 'answer']));
+	expect(breaking('power off wrk1')).toContain('ask');
 	expect(audit.falseClaims()).toEqual([]);
 });
 
