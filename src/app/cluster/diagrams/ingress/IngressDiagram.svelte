@@ -106,7 +106,13 @@
 </script>
 
 {#snippet stopsIn(key: string)}
-	{#each stops.get(key) ?? [] as place (place.stop.key)}<IngressStop {place} {flight} {texts} patterns={uid} />{/each}
+	{#each stops.get(key) ?? [] as place (place.stop.key)}<IngressStop
+			{place}
+			{flight}
+			isUnderWay={live?.beat?.topic === 'request'}
+			{texts}
+			patterns={uid}
+		/>{/each}
 {/snippet}
 
 {#if view.replicas.nodeRows.length === 0}

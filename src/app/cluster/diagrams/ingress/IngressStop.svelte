@@ -12,12 +12,14 @@
 	interface Props {
 		place: PlacedStop;
 		flight: IngressRequest | undefined;
+		/** True while the request travels, so that no ring tells where it will end. */
+		isUnderWay: boolean;
 		texts: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
 
-	let { place, flight, texts, patterns }: Props = $props();
+	let { place, flight, isUnderWay, texts, patterns }: Props = $props();
 	let { stop, kind, tag, x, y, width, height } = $derived(place);
 	let { task, machine, isAbsent, gate, doubt } = $derived(stop);
 	let labels = $derived(place.labels.map((label) => ({ ...label, x: label.x - x, y: label.y - y })));
@@ -65,7 +67,7 @@
 	role="img"
 	aria-label={labelParts.filter(Boolean).join(texts.comma)}
 >
-	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked && !isMissed}
+	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked && !isMissed && !isUnderWay}
 		<rect class="chosen" x="-1.5" y="-1.5" width={width + 3} height={height + 3} rx="5" />
 	{/if}
 	{#if kind === 'tasks'}
