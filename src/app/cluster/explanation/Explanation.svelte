@@ -110,6 +110,12 @@
 		return { parts, time: headline.is === 'event' ? headline.event.t : event.t, isOngoing };
 	});
 
+	$effect(() => {
+		const own = moments;
+		own.told = current?.parts[0] ?? '';
+		return () => (own.told = '');
+	});
+
 	let beat = $derived(session.playback.shownBeat);
 	let said = $derived.by((): Said | undefined => {
 		const { facts, selection } = session;
