@@ -63,7 +63,7 @@ const isCandidate = (real: Reality, machine: string): boolean =>
 	real.events('raft.role').findLast(({ where }) => where === machine)?.role === 'candidate';
 
 export const RAFT_CLAIMS: Claim[] = [
-	claim('beat', /^(\w+) (?:hasn't heard from a leader, so it becomes|asks the other managers for)/, (real, [name]) =>
+	claim('beat', /^(\w+)(?:'s timer runs out, so it becomes| asks the other managers for)/, (real, [name]) =>
 		isCandidate(real, name)
 	),
 	claim('beat', /^(\w+)'s answer goes back to (\w+)$/, (real, [voter, name]) => {

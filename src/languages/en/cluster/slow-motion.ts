@@ -9,7 +9,7 @@ export const slowMotion = {
 		if (scene.is === 'trip')
 			return `${scene.nth > 1 ? `Request ${scene.nth}` : 'Your request'} goes to ${summarizeRequest(scene.journey).address}`;
 		const { machine, topic } = scene;
-		if (scene.is === 'timeout') return `${machine} hasn't heard from a leader, so it becomes a candidate`;
+		if (scene.is === 'timeout') return `${machine}'s timer runs out, so it becomes a candidate`;
 		if (scene.is === 'ask')
 			return topic === 'election'
 				? `${machine} asks the other managers for their votes`

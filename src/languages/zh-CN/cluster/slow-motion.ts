@@ -7,7 +7,7 @@ export const slowMotion: typeof english = {
 		if (scene.is === 'trip')
 			return `${scene.nth > 1 ? `第 ${scene.nth} 个请求` : '你的请求'}发往 ${summarizeRequest(scene.journey).address}`;
 		const { machine, topic } = scene;
-		if (scene.is === 'timeout') return `${machine} 一直没收到领导者的消息，于是成为候选者`;
+		if (scene.is === 'timeout') return `${machine} 的倒计时结束了，于是成为候选者`;
 		if (scene.is === 'ask')
 			return topic === 'election' ? `${machine} 请其他管理节点投票` : `${machine} 把这项变更发给其他管理节点`;
 		return topic === 'election'
