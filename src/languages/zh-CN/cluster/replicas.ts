@@ -14,7 +14,7 @@ import { chosen, verdict } from './verdicts.ts';
 function rule(one: Rule): string {
 	switch (one.kind) {
 		case 'role':
-			return `只在${one.role === 'manager' ? '管理' : '工作'}节点上运行`;
+			return `只在${one.role === 'manager' ? '管理' : '工作'}节点运行`;
 		case 'hostname':
 			return `${one.isEqual ? '只' : '不'}在 ${one.value} 上运行`;
 		case 'label':

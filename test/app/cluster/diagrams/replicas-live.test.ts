@@ -102,6 +102,20 @@ it('rings one of the surplus tasks, and draws all of them as stopping', () => {
 	expect(tasks.filter(({ task }) => task.stopping)).toHaveLength(4);
 });
 
+it.each([
+	[974, 243, 24],
+	[574, 243, 12],
+	[390, 180, 6]
+])("keeps the tasks' versions during an update at %i × %i", (width, height, replicas) => {
+	const image = 'nigelpoulton/tu-demo';
+	const story = Story.swarm(3, 3)
+		.do(`docker service create -d --name uber-svc --replicas ${replicas} ${image}:v1`, 60)
+		.do(`docker service update -d --image ${image}:v2 --update-parallelism 4 --update-delay 30s uber-svc`, 0);
+	for (let second = 0; second < 6; second++)
+		for (const { labels } of tasksIn(layoutOf(story.do('', 1).world.view, {}, width, height)))
+			expect(labels[1]?.text).toMatch(/^v[12]$/);
+});
+
 it("keeps the tasks' names during an update on a phone", () => {
 	const story = web().do('docker service update -d --force web', 0);
 	for (let second = 0; second < 20; second++) {

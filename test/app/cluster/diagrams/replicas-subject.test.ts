@@ -74,6 +74,30 @@ describe('with two services that are stuck', () => {
 		);
 	});
 
+	it.each(LANGUAGES)(
+		"keeps both constraints in a phone's strip, and only counts complete services, in %s",
+		(language) => {
+			const texts = CLUSTER_TEXTS[language];
+			const crowded = Story.swarm(1, 2)
+				.do(create('cache', '--reserve-memory 1500M --constraint node.hostname==wrk1'))
+				.do(create('web', '--replicas 3 --reserve-memory 600M --constraint node.role!=manager'))
+				.do(create('api', '--constraint node.hostname==wrk2'))
+				.do(create('agent', '--mode global'))
+				.do(create('billing', '--constraint node.role==manager'))
+				.do('fault power off wrk2', 40);
+			const constraints = viewOf(crowded).services.flatMap(({ name, rules }) =>
+				name === 'web' || name === 'cache' ? texts.replicas.rule(rules[0]!) : []
+			);
+			for (const height of [180, 152]) {
+				const layout = layoutOf(crowded, { ...about('web', 'cache'), texts }, 390, height);
+				expect(layout.height).toBeLessThanOrEqual(height);
+				for (const rule of constraints) expect(said(layout.panel.services)).toContain(rule);
+				expect(layout.panel.services.map(({ band }) => band.name)).toContain('api');
+				expect(said([layout.panel]).includes('+2')).toBe(layout.panel.services.length === 3);
+			}
+		}
+	);
+
 	it.each([{ isAsked: true }, { hidesDiagnosis: true }])('shows the rules, but no reasons with %o', (held) => {
 		const reasons = /left to reserve|needs node|no suitable node|won't fit/;
 		const both = (options: Partial<SceneOptions>): string[] => {

@@ -6,7 +6,7 @@ export interface Density {
 	/** The height of a task, and the gap between two. */
 	task: number;
 	gap: number;
-	/** True if a full row leaves out its tasks' versions and words, so that they keep their names. */
+	/** True if a full row leaves out some of its tasks' versions and words, so that they keep their labels. */
 	isTerse?: true;
 	/** What differs for the subject's tasks, and for those of other services, if the picture has a subject. */
 	large?: Pick<Density, 'px' | 'task'>;
@@ -29,7 +29,7 @@ export const DENSITIES: readonly Density[] = [
 	{ label: 'name', px: 11, task: 17, gap: 3, large: { px: 12, task: 20 }, small: { label: 'name', px: 11, task: 15 } },
 	{ label: 'name', px: 11, task: 15, gap: 2, isTerse: true },
 	{ label: 'name', px: 11, task: 15, gap: 2, isTerse: true, small: CELL },
-	{ label: 'slot', px: 11, task: 15, gap: 2, small: CELL },
+	{ label: 'slot', px: 11, task: 15, gap: 2, isTerse: true, small: CELL },
 	{ ...CELL, gap: 2 },
 	{ label: 'none', px: 11, task: 5, gap: 1.5 }
 ];

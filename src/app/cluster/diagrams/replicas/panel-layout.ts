@@ -4,6 +4,7 @@ import { settingText } from '../../../../core/view/diagnosis/settings.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ServiceBand, SlotCell } from '../../../../core/view/replicas/replicas.ts';
 import { timeLeft } from '../../../../core/view/replicas/explained-task.ts';
+import { isConstraint } from '../../../../core/view/replicas/rules.ts';
 import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
 import { refusalsIn } from '../../../../core/view/text/findings.ts';
 import { errorText } from '../../../../core/view/text/trace-texts.ts';
@@ -54,6 +55,10 @@ interface Detail {
 	hasReasons?: true;
 	/** How many of the subject's services show their rules. Without a subject, it takes Infinity or a stuck task. */
 	ruled: number;
+	/** True if a service with constraints leaves out its other rules. */
+	isTerse?: true;
+	/** True to only count the services that are complete and aren't the subject. */
+	isFolded?: true;
 	line: number;
 	gap: number;
 	/** The index of the waiting tasks' density. */
@@ -71,9 +76,12 @@ const DETAILS: readonly Detail[] = [
 	{ cells: 'beside', hasNotes: true, isBrief: true, ruled: 9, line: 15, gap: 1, tasks: 3 },
 	{ cells: 'beside', hasNotes: false, hasReasons: true, ruled: 9, line: 15, gap: 1, tasks: 3 },
 	{ cells: 'beside', hasNotes: false, hasReasons: true, ruled: 9, line: 14, gap: 0, tasks: 5 },
-	{ cells: 'beside', hasNotes: false, hasReasons: true, ruled: 1, line: 14, gap: 0, tasks: 5 },
-	{ cells: 'beside', hasNotes: false, ruled: 1, line: 14, gap: 0, tasks: 5 },
-	{ cells: 'beside', hasNotes: false, ruled: 1, line: 13, gap: 0, tasks: 6 },
+	{ cells: 'beside', hasNotes: false, hasReasons: true, ruled: 9, isTerse: true, line: 14, gap: 0, tasks: 5 },
+	{ cells: 'beside', hasNotes: false, ruled: 9, isTerse: true, line: 14, gap: 0, tasks: 5 },
+	{ cells: 'beside', hasNotes: false, ruled: 9, isTerse: true, line: 13, gap: 0, tasks: 6 },
+	{ cells: 'beside', hasNotes: false, ruled: 9, isTerse: true, isFolded: true, line: 13, gap: 0, tasks: 6 },
+	{ cells: 'beside', hasNotes: false, ruled: 9, isTerse: true, isFolded: true, line: 12, gap: 0, tasks: 7 },
+	{ cells: 'beside', hasNotes: false, ruled: 1, isTerse: true, line: 13, gap: 0, tasks: 6 },
 	{ cells: 'beside', hasNotes: false, ruled: 0, line: 14, gap: 0, tasks: 5 },
 	{ cells: 'beside', hasNotes: false, ruled: 0, line: 13, gap: 0, tasks: 6 },
 	{ cells: 'beside', hasNotes: false, ruled: 0, line: 13, gap: 0, tasks: 7 }
@@ -133,7 +141,12 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 
 	const bands = new Map(scenes.flatMap(({ view }) => view.services.map((band) => [band.id, band] as const)));
 	const featured = [...new Set(scenes.flatMap((scene) => scene.featured.map(({ name }) => name)))];
-	const stacks = byStack([...bands.values()]).map(({ stack, services }, i) => {
+	// A story's moment can be about any service.
+	const canFold = detail.isFolded && scenes.every(({ isStill }) => !isStill) && featured.length > 0;
+	const isComplete = ({ name, running, wanted }: ServiceBand): boolean =>
+		running >= wanted && !scenes[0]!.waiting.some(({ task }) => task.service === name);
+	const listed = [...bands.values()].filter((band) => !canFold || featured.includes(band.name) || !isComplete(band));
+	const stacks = byStack(listed).map(({ stack, services }, i) => {
 		const title = new Lines(inner.x, inner.width, y);
 		const isNamed = stack !== '' && detail.hasNotes;
 		if (isNamed) title.add(`${texts.replicas.stack} ${stack}`, sans(11), 'quiet', { height: NOTE_LINE + 2 });
@@ -212,9 +225,13 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 		return { stack, title: title.labels, places };
 	});
 
+	const more = new Lines(inner.x, inner.width, y);
+	if (listed.length < bands.size)
+		more.add(`+${bands.size - listed.length}`, sans(11), 'quiet', { height: detail.line, indent: SWATCH });
+
 	return {
 		width: box.width,
-		height: y - detail.gap + (detail.hasNotes ? Math.max(pad, FOLD) : pad) - box.y,
+		height: more.y - detail.gap + (detail.hasNotes ? Math.max(pad, FOLD) : pad) - box.y,
 		place(scene, height) {
 			const { inSwarm, isOld, services } = scene.view;
 			const { labels, managers } = headOf(scene);
@@ -223,7 +240,7 @@ function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: Clu
 				...box,
 				height,
 				state: !inSwarm ? 'no swarm' : isOld ? 'leaderless' : 'led',
-				labels: [...labels, ...shown.flatMap(({ title }) => title)],
+				labels: [...labels, ...shown.flatMap(({ title }) => title), ...more.labels],
 				managers,
 				services: shown.flatMap(({ places }) => places.flatMap((place) => place(scene)))
 			};
@@ -358,10 +375,11 @@ function summary(
 		lines.add(t.oldCopies(copies.length), sans(11, 600), 'bad', { indent: SWATCH });
 	if (detail.hasNotes && !scene.hidesReasons && scene.view.images?.pinned.includes(band.name))
 		lines.add(images.pinned, sans(11, 600), 'ink', { indent: SWATCH });
-	for (const rule of detail.hasRules ? band.rules : [])
+	const rules = detail.isTerse && band.rules.some(isConstraint) ? band.rules.filter(isConstraint) : band.rules;
+	for (const rule of detail.hasRules ? rules : [])
 		lines.add(t.rule(rule), sans(detail.ruled === Infinity ? 12 : 11), 'ink', {
 			indent: SWATCH,
-			height: detail.gap > 1 ? NOTE_LINE + 2 : NOTE_LINE
+			height: detail.gap > 1 ? NOTE_LINE + 2 : Math.min(NOTE_LINE, detail.line)
 		});
 
 	if (band.update && detail.hasNotes) {

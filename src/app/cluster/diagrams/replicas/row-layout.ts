@@ -10,7 +10,7 @@ import type { Density } from './densities.ts';
 import type { Chip, ImagePlacer } from './image-rows.ts';
 import { LARGE_METER, meters, type Meter } from './meters.ts';
 import type { Note } from './notes.ts';
-import type { RowScene, Scene } from './scene.ts';
+import { isInTrouble, type RowScene, type Scene, type TaskScene } from './scene.ts';
 import { seat, seated, taskItem, volumeItem, type Seating, type TaskItem, type VolumeItem } from './seats.ts';
 
 /** A machine's row. Only its tasks', volumes' and images' positions are absolute, and the rest is relative to its corner. */
@@ -60,6 +60,8 @@ const MIN_BODY = 90;
 const NOTE_SHARE = { most: 0.5, besideBar: 0.36 };
 /** News is left out if the tasks leave it fewer px than this. */
 const MIN_NEWS = 40;
+/** The width of a version such as 1.27.3, in px. */
+const SHORT_VERSION = 42;
 
 /**
  * @param scenes the scenes of a story, or only the present, each with its frame
@@ -113,6 +115,19 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 		texts
 	);
 
+	const mixed = mixedServices(all);
+	/**
+	 * The versions of a mixed service outlast its tasks' words and names. Any other version is the first to go.
+	 * @param terseness from 0 to 2, where only the subject and old copies still have words
+	 */
+	function itemOf(one: TaskScene, room: number, terseness: number): TaskItem {
+		const isMixed = mixed.has(one.task.service);
+		const wordsUpTo = isMixed && !isInTrouble(one.task) ? 0 : 1;
+		const hasWords = terseness <= wordsUpTo || one.emphasis === 'subject' || one.task.copy === 'old';
+		const hasVersion = density.label === 'name' ? isMixed || terseness === 0 : isMixed && terseness === 0;
+		return taskItem(hasWords ? one : { ...one, words: [] }, density, room, hasVersion);
+	}
+
 	function planOf(frames: RowScene[]): RowPlan {
 		const isEmpty = !images && !isAbove && frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
 		const notes = new Map(
@@ -125,13 +140,9 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 		const room = Math.max(density.task, body - noteWidth);
 		const lines = max(notes.values(), (note) => note?.lines.length) ?? 1;
 		const heightOf = ({ seating }: Content): number => above + (seating.height && seating.height + density.gap);
-		/** @param terseness 1 to leave out the tasks' versions, and 2 to leave out the words of all but the subject as well */
 		function contentOf(terseness: number, chips: Chip[] = []): Content {
 			const itemsOf = ({ tasks, node }: RowScene): [TaskItem[], VolumeItem[]] => [
-				tasks.map((task) => {
-					const hasWords = terseness < 2 || task.emphasis === 'subject' || task.task.copy === 'old';
-					return taskItem(hasWords ? task : { ...task, words: [] }, density, room, terseness === 0);
-				}),
+				tasks.map((task) => itemOf(task, room, terseness)),
 				node.volumes.map((volume) =>
 					volumeItem(volume, terseness < 2 ? density : { ...density, label: 'slot' }, room, texts)
 				)
@@ -193,6 +204,18 @@ export function planRows(scenes: ReadonlyMap<Scene, Frame>, options: RowOptions)
 		return { height, place };
 	}
 	return new Map([...groups].map(([key, frames]) => [key, planOf(frames)]));
+}
+
+/** Returns the services whose tasks have different versions, with labels that are short enough to replace a name. */
+function mixedServices(rows: readonly RowScene[]): Set<string> {
+	const labelled = rows.flatMap(({ tasks }) => tasks.filter(({ version }) => version !== ''));
+	const isMixed = (versions: Set<string>): boolean =>
+		versions.size > 1 && [...versions].every((one) => widthIn(one, mono(11)) <= SHORT_VERSION);
+	return new Set(
+		[...Map.groupBy(labelled, ({ task }) => task.service)]
+			.filter(([, own]) => isMixed(new Set(own.map(({ version }) => version))))
+			.map(([service]) => service)
+	);
 }
 
 /** Groups the scenes' rows by their keys. */

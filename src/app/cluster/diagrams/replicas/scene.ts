@@ -211,7 +211,7 @@ export const isRefused = ({ state, placement }: TaskMark): boolean =>
 	state === 'pending' && placement?.choice === undefined && placement !== undefined;
 
 /** Returns true if a task needs a word even while it's small. The row of one that's lost with its machine says so. */
-const isInTrouble = ({ state, health, lost }: TaskMark): boolean =>
+export const isInTrouble = ({ state, health, lost }: TaskMark): boolean =>
 	lost === 'runs' || health === 'unhealthy' || ['pending', 'failed', 'rejected'].includes(state);
 
 /** @param isStill true to leave out what the task's look already says, because a still has its own subject */

@@ -51,7 +51,7 @@ export function taskItem(
 	{ task, version, words, emphasis, hasRing, size }: TaskScene,
 	usual: Density,
 	most: number,
-	hasVersion = true
+	hasVersion = usual.label === 'name'
 ): TaskItem {
 	const density = size === 'usual' ? usual : { ...usual, ...usual[size] };
 	// A plain container has no colour, so only its name says what it is.
@@ -91,8 +91,7 @@ export function taskItem(
 		end += INSET.between + labels.at(-1)!.width;
 	};
 	// That a task is pending matters more than its version.
-	if (!isBrief && hasVersion && task.state !== 'pending')
-		append([version], mono(11, task.imageAge ? 600 : 500), 'inherit');
+	if (hasVersion && task.state !== 'pending') append([version], mono(11, task.imageAge ? 600 : 500), 'inherit');
 	const hasFailed = task.state === 'failed' || task.state === 'rejected' || task.health === 'unhealthy';
 	const isOver = task.state === 'complete' || task.state === 'shutdown';
 	const hasIcon = (hasFailed || isOver || (task.health !== '' && !isBrief)) && fits(end + ICON + 4);
