@@ -219,3 +219,25 @@ describe('the panel and the text version', () => {
 			expect(said).toContain('mgr3 has left, but is still on the list of managers.');
 	});
 });
+
+it.each(['fault power off leader', 'docker service create -d --name web nginx'])(
+	'draws large bubbles after `%s`, which stay in place from the request to the result',
+	(line) => {
+		const story = Story.swarm(5, 0);
+		const leader = viewOf(story).managers.find(({ role }) => role === 'leader')!.machine;
+		const { sim } = story.do(line.replace('leader', leader), 0).world;
+		const places = new Map<string, string>();
+		const end = sim.now + 25_000;
+		while (sim.now < end && sim.step()) {
+			const [{ script, bubbles } = { script: undefined, bubbles: [] }] = layoutOf(story, { width: 1100 }).exchanges;
+			for (const { key, x, label } of bubbles) {
+				const [name, place] = [`${script!.key}: ${key}`, `${x} ${label.font.px}`];
+				expect(label.font.px).toBeGreaterThanOrEqual(13);
+				expect(places.get(name) ?? place, name).toBe(place);
+				places.set(name, place);
+			}
+			if (bubbles.some(({ look }) => look === 'won') && script!.at! >= end - 25_000) break;
+		}
+		expect(places.size).toBeGreaterThan(4);
+	}
+);

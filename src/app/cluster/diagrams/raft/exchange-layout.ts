@@ -37,6 +37,16 @@ interface Detail {
 	causes: 'all' | 'passed' | 'none';
 }
 
+/** These have room for the lines that are still to come, and need rows that are higher than their bubbles. */
+const LARGE: readonly Detail[] = [
+	{ wording: 0, px: 15, causes: 'all' },
+	{ wording: 0, px: 14, causes: 'all' },
+	{ wording: 0, px: 13, causes: 'all' },
+	{ wording: 1, px: 15, causes: 'all' },
+	{ wording: 1, px: 14, causes: 'all' },
+	{ wording: 1, px: 13, causes: 'all' }
+];
+
 const DETAILS: readonly Detail[] = [
 	{ wording: 0, px: 12.5, causes: 'all' },
 	{ wording: 0, px: 11.5, causes: 'all' },
@@ -50,21 +60,29 @@ const DETAILS: readonly Detail[] = [
 
 /** How far a message runs into a bubble before it turns, and the least room for an arrow or between two bubbles. */
 const ROOM = { trunk: 9, arrow: 13, between: 6, spread: 90 };
+const heightOf = (px: number): number => (px < 13 ? px + 10 : 2 * px + 2);
 /** A lost message ends this far before a split, so that each side has its own cross. */
 const BEFORE_SPLIT = 5;
 
 /**
  * Returns a function that places one of `scripts`. Each has the most detailed wordings that fit.
  * @param isStory true if the scripts are the moments of one story. Their columns then stay in place.
+ * @param toCome returns the lines that a script is likely to get, so that no large bubble moves while messages travel
  */
 export function exchangeLayout(
 	scripts: readonly Script[],
 	stretch: Stretch,
-	isStory: boolean
+	isStory: boolean,
+	toCome: (script: Script) => Line[]
 ): (script: Script, frame: Frame) => PlacedExchange {
 	return (script, frame) => {
 		const family = isStory ? scripts.filter(({ key }) => key === script.key) : [script];
-		const fitting = DETAILS.map((detail) => columnsFor(family, detail, stretch)).find(({ fits }) => fits);
+		const whole = isStory ? family : [{ ...script, lines: [...script.lines, ...toCome(script)] }];
+		const large = LARGE.filter(({ px }) => heightOf(px) + ROOM.between <= (frame.rows[0]?.height ?? 0));
+		const fitting = [
+			...large.map((detail) => columnsFor(whole, detail, stretch)),
+			...DETAILS.map((detail) => columnsFor(family, detail, stretch))
+		].find(({ fits }) => fits);
 		// Without room for the messages, the last word says how it ended.
 		const last = script.lines.toSorted((a, b) => a.column - b.column).slice(-1);
 		const shown = fitting
@@ -86,7 +104,7 @@ interface Columns {
 
 function columnsFor(scripts: readonly Script[], { wording, px, causes }: Detail, { x, width }: Stretch): Columns {
 	const font = sans(px, 600);
-	const pad = wording === 0 ? 8 : wording === 1 ? 6 : 4;
+	const pad = wording === 0 || px >= 14 ? 8 : wording === 1 ? 6 : 4;
 	const textOf = ({ wordings }: Line): string => wordings[Math.min(wording, wordings.length - 1)]!;
 	const isDrawn = (line: Line, { lines }: Script): boolean =>
 		line.column > 0 ||
@@ -122,7 +140,7 @@ function place(script: Script, { xs, font, pad, isDrawn, textOf }: Columns, fram
 		const { machine, column, look } = line;
 		const row = rowOf(frame, machine);
 		if (!row || !isDrawn(line, script)) return [];
-		const height = Math.min(font.px + 10, row.height - 2);
+		const height = Math.min(heightOf(font.px), row.height - 2);
 		const middle = row.y + row.height / 2;
 		const label = labelAt(textOf(line), xs[column] + pad, middle, font, 'inherit');
 		const box = { x: xs[column], y: middle - height / 2, width: label.width + 2 * pad, height };

@@ -8,7 +8,7 @@ import type { LinkFault } from '../../../../core/view/reducers/faults.ts';
 import type { Subject } from '../../../../core/view/subject.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { ageOf } from '../../../../languages/narration/age.ts';
-import { scriptOfMoment, scriptsOf, type Script } from '../../../../languages/narration/raft-script.ts';
+import { scriptOfMoment, scriptsOf, type Line, type Script } from '../../../../languages/narration/raft-script.ts';
 import { absenceNotes } from '../../../../languages/narration/raft-absences.ts';
 import { taskStyle } from '../glyphs/task-style.ts';
 import type { Extent } from '../layout/boxes.ts';
@@ -60,6 +60,8 @@ const WIDTHS = [
 	{ from: 380, timers: 64, tasks: 36, labels: 60 },
 	{ from: 0, timers: 34, tasks: 17, labels: 0 }
 ];
+/** In a row of this height, the tasks stand above each other, which leaves more width for the exchange. */
+const STACKED = { row: 62, tasks: 60 };
 /** Beside the log, the exchange gets this width, if the log keeps at least as much. */
 const BESIDE_LOG = 190;
 /** The height of a row that has both a log and beliefs. */
@@ -81,7 +83,8 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 	const isCrowded = hasLog || hasBeliefs;
 
 	const widths = WIDTHS.find(({ from }) => rowWidth >= from * (isCrowded ? 1.5 : 1))!;
-	const { timers: timerWidth, tasks: tasksRoom } = widths;
+	const timerWidth = widths.timers;
+	const tasksRoom = Math.min(widths.tasks, (frame.rows[0]?.height ?? 0) >= STACKED.row ? STACKED.tasks : Infinity);
 	const tasks = smallTasks(frame, tasksRoom, {
 		subject: options.subject,
 		services: view.replicas.services,
@@ -98,7 +101,7 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 	const exchangeWidth = hasBeliefs ? 0 : !hasLog ? area.width : area.width >= 2 * BESIDE_LOG ? BESIDE_LOG : 0;
 	const stretch = { x, width: exchangeWidth - (hasLog ? PAD : 0) };
 	const { all, shown } = exchangeWidth > 0 ? scriptsFor(view, options) : { all: [], shown: [] };
-	const placeExchange = exchangeLayout(all, stretch, still !== undefined);
+	const placeExchange = exchangeLayout(all, stretch, still !== undefined, (script) => linesToCome(script, view, texts));
 	const logStretch = { x: x + exchangeWidth, width: area.width - exchangeWidth };
 	const log = hasLog ? logLayout(view, frame, logStretch, hasBeliefs ? NOTE_LINE + 1 : 0, texts) : undefined;
 
@@ -170,6 +173,31 @@ function scriptsFor(
 	const scriptAt = (moment: Moment, i: number): Script => scriptOfMoment(moment, still.frames[i]!, texts);
 	const all = still.moments.map(scriptAt);
 	return { all, shown: [all[still.index]!] };
+}
+
+/** Returns the answers and the results that an exchange is likely to get. */
+function linesToCome(
+	{ machine = '', seq }: Script,
+	view: RaftViewModel,
+	{ raft: { exchange: t } }: ClusterTexts
+): Line[] {
+	const { type } = view.exchanges.find((one) => one.seq === seq) ?? {};
+	const { needed } = view.quorum;
+	if (type === 'read' || needed <= 1) return [];
+	const [answers, results] =
+		type === 'election'
+			? [
+					Object.values(t.answers),
+					[t.counting(needed - 1, needed), t.failed(needed - 1, needed), t.majority(needed), t.won(needed)]
+				]
+			: [
+					[t.onItsWay, t.has],
+					[t.soFar(1, needed), t.counts(needed, needed)]
+				];
+	return [
+		...answers.map((wordings): Line => ({ machine, column: 2, wordings, look: 'plain' })),
+		...results.map((wordings): Line => ({ machine, column: 3, wordings, look: 'plain' }))
+	];
 }
 
 /** Returns the heading of the newest exchange, with its age. */
