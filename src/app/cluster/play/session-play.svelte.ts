@@ -18,6 +18,7 @@ import { commandOf, faultTextOf, typistFor } from '../../../common/move-command.
 import { ScalePresses } from './scale-presses.ts';
 import {
 	EMPTY_MARGIN,
+	onlyAsksForReplica,
 	questionMargin,
 	drawnShapesOf,
 	standingOfReasons,
@@ -150,6 +151,11 @@ export class SessionPlay implements Play {
 			return questionMargin(asked, session.facts.cluster, texts, this.age);
 		return { ...EMPTY_MARGIN, heading: shapes.length > 0 ? texts.play.goalHeading : '', shapes };
 	});
+
+	get isMarginDeferred(): boolean {
+		const { guide, asked } = this;
+		return guide !== undefined && onlyAsksForReplica(guide.step) && asked?.guess === undefined;
+	}
 
 	choose(index: number): void {
 		savePrediction(this.session, this.guide!.step, this.asked!.question, index);

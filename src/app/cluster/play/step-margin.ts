@@ -18,8 +18,16 @@ export interface Asked {
 
 export const EMPTY_MARGIN: Margin = { heading: '', pointers: new Map(), replicas: new Map(), shapes: [] };
 
-export const usesMargin = ({ blocks }: Step): boolean =>
-	blocks.some((block) => (block.type === 'predict' && block.point) || (block.type === 'check' && block.check.draw));
+const marginBlocksOf = ({ blocks }: Step): Step['blocks'] =>
+	blocks.filter((block) => (block.type === 'predict' && block.point) || (block.type === 'check' && block.check.draw));
+
+export const usesMargin = (step: Step): boolean => marginBlocksOf(step).length > 0;
+
+/** Returns true if a step's margin is only for the answer to one question, whose choices are the tasks themselves. */
+export function onlyAsksForReplica(step: Step): boolean {
+	const [first, ...rest] = marginBlocksOf(step);
+	return rest.length === 0 && first?.type === 'predict' && first.point?.at === 'replica';
+}
 
 /** @param goals the indexes of the goals that the learner can see */
 export function drawnShapesOf(step: Step, goals: readonly number[], state: StepState | undefined): DrawnShape[] {

@@ -278,3 +278,26 @@ test("tasks show their containers' IDs once an answer has printed one, and no po
 	expect(nginx.stops.map(wordsOf).join()).not.toMatch(/[\da-f]{12}/);
 	expect(whoami.stops.map(({ x }) => x)).toEqual(nginx.stops.map(({ x }) => x));
 });
+
+test('large boxes cross the rows, and no port or task moves for a request, a firewall or a failure', () => {
+	const story = Swarm.swarm(1, 2).do(
+		'docker service create -d --name web -p 8080:80 --replicas 2 --constraint node.role==worker nginx'
+	);
+	const places = new Set<string>();
+	for (const line of [
+		'true',
+		'curl mgr1:8080',
+		'fault block wrk2 4789',
+		...Array<string>(2).fill('curl -m 1 mgr1:8080')
+	]) {
+		const view = ingressView(story.do(line, 2).world.view, () => 'worker');
+		const layout = ingressLayout(view, { ...SPACES[0]!, texts: CLUSTER_TEXTS.en, canSend: true });
+		expect(ingressProblems(layout)).toEqual([]);
+		const boxes = layout.stops.filter(({ kind }) => kind !== 'client');
+		places.add(JSON.stringify(boxes.map(({ x, y, width, height }) => [x, y, width, height])));
+		for (const { labels } of boxes) expect(labels[0]!.font.px).toBe(14);
+		const client = layout.stops.find(({ kind }) => kind === 'client');
+		if (client) expect(boxes.at(-1)!.x - client.x).toBeGreaterThan(0.55 * layout.frame.headings.width);
+	}
+	expect([...places]).toHaveLength(1);
+});

@@ -19,7 +19,7 @@ import {
 } from './columns.ts';
 import { momentLayout, storyView } from './ingress-still.ts';
 import { placeLinks, type Span } from './links.ts';
-import { notePlans, placeNotes, rulesOf, type NotePlan } from './notes.ts';
+import { BESIDE_BOX, fitsAround, notePlans, placeNotes, rulesOf, type NotePlan } from './notes.ts';
 import { placePanel, reasonOf, type PlacedPanel } from './panel-layout.ts';
 
 /** All coordinates are absolute, except for the labels of `small`'s boxes. */
@@ -57,7 +57,7 @@ export interface IngressOptions extends Pick<FrameOptions, 'width' | 'height' | 
 }
 
 /** `text` separates a block of text from its neighbours, and `wire` has room for the private network's wire. */
-const GAP = { text: 10, wire: 24, edge: 4, most: 130 };
+const GAP = { text: 10, wire: 24, edge: 4 };
 /** The share of the spare width that the other tasks may take beside a request. */
 const SMALL_SHARE = 0.5;
 /** The most width that's kept for the subject's tasks outside the columns, and the least room that can spare it. */
@@ -90,7 +90,7 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 		forLabels: 0
 	}).width;
 	const kept = forSubject && forSubject + GAP.text;
-	const { notes, plan, lead, spare: free } = fit(view, frame, room - kept, texts, canSend);
+	const { notes, plan, lead, isAround, spare: free } = fit(view, frame, room - kept, texts, canSend);
 	const { columns, form } = plan;
 
 	let spare = free;
@@ -99,8 +99,15 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	const why = flight ? reasonOf(flight, texts) : '';
 	// Beyond a split, which the request never crossed, the reason would seem to be about that row's task.
 	const isInside = !frame.splits.some(({ y }) => (y - (first?.y ?? y)) * (y - (last?.y ?? y)) < 0);
-	const hasReason = why !== '' && last !== undefined && isInside && widthIn(why, STRONG) + GAP.text <= spare;
-	if (hasReason) spare -= widthIn(why, STRONG) + GAP.text;
+	const whyWidth = widthIn(why, STRONG);
+	// Below the boxes, the reason takes no width, so nothing moves when a request fails.
+	const isBelow =
+		last !== undefined &&
+		last.height >= BESIDE_BOX.row &&
+		columns.every(({ stops }) => (stops.get(last)?.length ?? 0) <= 1) &&
+		whyWidth + GAP.text <= plan.width - columns[0]!.width;
+	const hasReason = why !== '' && last !== undefined && isInside && (isBelow || whyWidth + GAP.text <= spare);
+	if (hasReason && !isBelow) spare -= whyWidth + GAP.text;
 	spare += kept;
 	const small = smallTasks(frame, Math.max(forSubject, (spare - GAP.text) * (stages.length > 0 ? SMALL_SHARE : 1)), {
 		isShown: isOther,
@@ -111,11 +118,7 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 	});
 	if (small.width > 0) spare -= small.width + GAP.text;
 
-	const gap = Math.min(GAP.most, form.gap + Math.max(0, Math.floor(spare / Math.max(1, columns.length - 0.5))));
-	const spans = columns.map((column, i): Span => {
-		const entrance = left + lead + sum(columns.slice(0, i), (one) => one.lead + one.width + gap);
-		return { entrance, x: entrance + column.lead, right: entrance + column.lead + column.width };
-	});
+	const spans = spread(plan, left + lead, room - lead, Math.max(0, spare));
 	const placed = spans.map(({ x }, i) => placeColumn(plan, i, x, frame, texts));
 	const gates = placed.flatMap((one) => one.gates);
 	const panel = placePanel(view, frame, {
@@ -163,13 +166,13 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 		gates,
 		labels: [
 			...placeHeadings(headings, frame),
-			...placeNotes(notes.near, left),
+			...placeNotes(notes.near, left, isAround),
 			...placed.flatMap(({ labels }) => labels),
 			...placeNotes(notes.far, farX)
 		],
 		reason:
 			hasReason && links.hops.at(-1)?.endsAt !== 'gate'
-				? [labelAt(why, spans.at(-1)!.right + GAP.text, last.y + last.height / 2, STRONG, 'bad')]
+				? [reasonLabel(why, last, spans, isBelow ? spans[flight!.path.length] : undefined)]
 				: [],
 		small,
 		wire: ys.map((y) => `M${farX - 12} ${ys[0]}V${y}h8`).join(''),
@@ -179,6 +182,32 @@ export function ingressLayout(present: IngressViewModel, options: IngressOptions
 		...links
 	};
 	return still ? momentLayout(layout, still.moments[still.index]!) : layout;
+}
+
+/**
+ * Spreads the columns over the `spare` px. A column between two others keeps a fixed share of `room` while its gaps
+ * allow that, so that a port stays under the pointer when its neighbours grow.
+ */
+function spread({ columns, form }: ColumnPlan, left: number, room: number, spare: number): Span[] {
+	const last = columns.length - 1;
+	const forGaps = spare - Math.min(GAP.text - GAP.edge, spare / 8);
+	let earliest = left;
+	return columns.map(({ lead, width }, i): Span => {
+		const packed = left + lead + sum(columns.slice(0, i), (one) => one.lead + one.width + form.gap);
+		const even = packed + (i && (i * forGaps) / last);
+		const fixed = Math.max(earliest + lead, left + (i * room) / (last + 0.5));
+		const x = Math.floor(i === last ? even : Math.min(even, fixed));
+		earliest = x + width + form.gap;
+		return { entrance: x - lead, x, right: x + width };
+	});
+}
+
+/** Places a failure's reason in its row: below the column `under`, or else after the last column. */
+function reasonLabel(why: string, row: Box, spans: readonly Span[], under: Span | undefined): Label {
+	const [{ right }, middle] = [spans.at(-1)!, row.y + row.height / 2];
+	if (!under) return labelAt(why, right + GAP.text, middle, STRONG, 'bad');
+	const x = Math.min(under.x, right - widthIn(why, STRONG));
+	return { ...labelAt(why, x, middle + BESIDE_BOX.offset, STRONG, 'bad'), ground: 'halo' };
 }
 
 function bandBetween(left: Span, right: Span, { rows }: Frame): Box {
@@ -201,7 +230,8 @@ function directLines(stages: readonly IngressStage[], stops: readonly PlacedStop
 /**
  * Shares `room` px between the notes and the columns. Plain addresses only get what the columns leave. Rules and public
  * addresses may cost a client its status, but no gate its words, and no task its name or count.
- * @returns `lead` is the width of the notes before the first column, and `spare` the width that's left
+ * @returns `lead` is the width of the notes before the first column, and `spare` the width that's left. With `isAround`,
+ * the notes stand above and below the clients instead.
  */
 function fit(
 	view: IngressViewModel,
@@ -209,12 +239,15 @@ function fit(
 	room: number,
 	texts: IngressTexts,
 	canSend: boolean
-): { notes: NotePlan; plan: ColumnPlan; lead: number; spare: number } {
-	const clients = view.stages[0]?.kind === 'client' && !canSend ? view.stages[0].stops : undefined;
+): { notes: NotePlan; plan: ColumnPlan; lead: number; isAround: boolean; spare: number } {
+	const clients = view.stages[0]?.kind === 'client' ? view.stages[0].stops : undefined;
+	const isOnePerRow = new Set(clients?.map(({ machine }) => machine)).size === clients?.length;
 	const tries = notePlans(view, frame, texts).map((notes) => {
 		const near = notes.near.width && notes.near.width + GAP.text;
 		// A client whose row has no notes, such as the learner's laptop, shares their column.
-		const isShared = clients?.every(({ machine }) => !notes.near.lines.has(rowOf(frame, machine)!)) ?? false;
+		const isApart = !canSend && clients?.every(({ machine }) => !notes.near.lines.has(rowOf(frame, machine)!));
+		const isAround = !isApart && isOnePerRow && fitsAround(notes.near);
+		const isShared = isApart || isAround;
 		const lead = isShared ? 0 : near;
 		const own = room - lead - (notes.far.width && notes.far.width + GAP.wire);
 		const plan = planColumns(view, frame, {
@@ -223,7 +256,7 @@ function fit(
 			texts,
 			canSend
 		});
-		return { notes, plan, lead, spare: own - plan.width };
+		return { notes, plan, lead, isAround, spare: own - plan.width };
 	});
 	const bare = tries.at(-1)!;
 	const isTopic = Object.values(view.access).some(({ cards }) =>

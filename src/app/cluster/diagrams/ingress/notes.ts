@@ -25,6 +25,8 @@ export type NotePlan = Record<'near' | 'far', Notes>;
 /** A note with a lower rank keeps its place longer in a low row. */
 type Ranked = Note & { rank: number };
 
+/** A row of this height has room for a line of text above and below a box, at this distance from its middle. */
+export const BESIDE_BOX = { row: 70, offset: 24 };
 const MAX_WIDTH = 170;
 const ADDRESS = mono(11, 500);
 
@@ -91,9 +93,15 @@ function fitting(notes: readonly Ranked[], height: number): Note[] {
 	return notes.flatMap((note) => (kept.get(note) ?? []).map((text) => ({ ...note, text })));
 }
 
-export const placeNotes = ({ lines }: Notes, x: number): Label[] =>
+/** Returns true if each row has room for its notes above and below a box. */
+export const fitsAround = ({ lines }: Notes): boolean =>
+	[...lines].every(([{ height }, own]) => height >= BESIDE_BOX.row && own.length <= 2);
+
+/** @param isAround true to leave the middle of each row free for a box */
+export const placeNotes = ({ lines }: Notes, x: number, isAround = false): Label[] =>
 	[...lines].flatMap(([{ y, height }, own]) =>
-		own.map(({ text, font, tone }, i) =>
-			labelAt(text, x, y + height / 2 + (i - (own.length - 1) / 2) * LINE, font, tone)
-		)
+		own.map(({ text, font, tone }, i) => {
+			const offset = isAround ? (2 * i - 1) * BESIDE_BOX.offset : (i - (own.length - 1) / 2) * LINE;
+			return labelAt(text, x, y + height / 2 + offset, font, tone);
+		})
 	);

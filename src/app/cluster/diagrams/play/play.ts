@@ -52,6 +52,8 @@ export interface Play {
 	visitorsAt?(port: number): number;
 	/** Set throughout a step that has anything for the margin, so that the rows keep their width. */
 	readonly margin?: Margin | undefined;
+	/** True if nothing goes into the margin until the learner has chosen a replica. A phone doesn't keep it free till then. */
+	readonly isMarginDeferred?: boolean;
 	choose?(index: number): void;
 }
 

@@ -25,7 +25,7 @@ export class RowSpace {
 
 	/** @param clusters returns all frames of a story, or only the present */
 	constructor(
-		size: DiagramSize,
+		private readonly size: DiagramSize,
 		private readonly clusters: () => readonly ReplicasViewModel[]
 	) {
 		this.available = availableSpace(size, DEFAULTS[size].width, DEFAULTS[size].height);
@@ -35,7 +35,9 @@ export class RowSpace {
 	private readonly sites = $derived.by(() => max(this.clusters(), ({ visitors }) => visitors.length) ?? 0);
 	private readonly rows = $derived.by(() => max(this.clusters(), ({ nodeRows }) => nodeRows.length) ?? 0);
 
-	private readonly hasMargin = $derived(this.play?.margin !== undefined);
+	private readonly hasMargin = $derived.by(
+		() => this.play?.margin !== undefined && !(this.size === 'phone' && this.play.isMarginDeferred)
+	);
 
 	/** The size to lay out for, without the visitors' lines. The drawing is then enlarged by `zoom`. */
 	readonly box = $derived.by((): Extent & { zoom: number; fills: boolean; aside: number } => {
