@@ -38,15 +38,30 @@ it('loses two of eight copies with a machine, and replaces them on the others', 
 	expect(scenesOf(en.captions.healing).map(copies)).toEqual([6, 8]);
 });
 
-it('draws exactly one request, which another machine passes to a running copy', () => {
-	for (const { cluster } of scenesOf(en.captions.request)) {
-		const { flight, last, requests } = ingressView(cluster, () => 'worker');
-		expect([requests, last.length]).toEqual([1, 1]);
-		expect(flight).toMatchObject({ status: 200, isPast: false, failure: undefined });
-		const { from, to } = flight!.path.at(-1)!;
-		expect(to!.machine).not.toBe(from.machine);
+it('sends a request to each running machine, and only counts it once it has come back', () => {
+	const reel = new Reel(films[0]!);
+	const shot = reel.film.shots.findIndex(({ caption }) => caption.startsWith(en.captions.request));
+	const seen = new Set<string>();
+	for (let position = reel.starts[shot]!; position < reel.endOf(shot); position += 50) {
+		const { cluster, beat, pending } = reel.sceneAt(position);
+		const { flight, requests } = ingressView(cluster, () => 'worker');
+		if (!flight) continue;
+		const { from, to } = flight.path.at(-1)!;
 		expect(runningContainers(cluster.machines.get(to!.machine)!)).not.toEqual([]);
+		if (requests === 0) expect(to!.machine).not.toBe(from.machine);
+		seen.add(
+			`${flight.address} ${beat ? 'travels' : flight.status}, ${requests} counted${pending ? '' : ', still up'}`
+		);
 	}
+	expect([...seen]).toEqual([
+		'mgr1 travels, 0 counted',
+		'mgr1 200, 1 counted',
+		'mgr2 travels, 1 counted',
+		'mgr2 200, 2 counted',
+		'mgr3 travels, 2 counted',
+		'mgr3 200, 3 counted',
+		'mgr3 200, 3 counted, still up'
+	]);
 });
 
 it('elects a new leader once the first has lost power, and recovers again', () => {
@@ -58,9 +73,14 @@ it('elects a new leader once the first has lost power, and recovers again', () =
 	// Nobody leads while the request for votes is on the screen.
 	expect(scenesOf(en.captions.vote(leader(end)!)).map(leader)).toEqual([undefined, undefined]);
 	expect(scenesOf(en.captions.election(leader(end)!)).map(leader)).toEqual([leader(end), leader(end)]);
+	const { picture } = films[0]!.shots.find(({ caption }) => caption === en.captions.vote(leader(end)!))!;
+	expect(picture).toMatchObject({
+		beats: [{ is: 'timeout' }, { is: 'ask' }, { is: 'answer', from: ['mgr3'] }].map((beat) => ({ beat }))
+	});
+	expect(scenesOf(en.captions.healingAgain(leader(end)!)).map(copies)).toEqual([6, 8]);
 	expect(copies(end)).toBe(8);
-	// Nobody repairs anything: the only commands create the service and send the request.
-	expect(end.cluster.commands.map(({ line }) => line.split(' ')[0])).toEqual(['docker', 'curl']);
+	// Nobody repairs anything: the only command creates the service.
+	expect(end.cluster.commands.map(({ line }) => line.split(' ')[0])).toEqual(['docker']);
 });
 
 it('only goes forwards, pulls the first plug within ten seconds, and takes under a minute', () => {

@@ -5,7 +5,7 @@ export const demo = {
 	pullAgain: 'Pull its plug',
 	next: 'Next',
 	again: 'Replay',
-	chapters: { healing: 'A machine fails', request: 'A request', election: 'The leader fails' },
+	chapters: { healing: 'A machine fails', request: 'Requests', election: 'The leader fails' },
 	toy: {
 		invite: 'Press any machine to try it yourself',
 		starting: 'Starting a live swarm…',
@@ -24,12 +24,14 @@ export const demo = {
 		start: 'Four machines, called a swarm, are running eight copies of a website. What if one loses power?',
 		workerOff: (worker: string): string => `${worker} is off, so two of the eight copies have stopped.`,
 		healing: 'The swarm notices, and starts two new copies on the other machines.',
-		request: 'The website is still up. Any running machine can pass a request to a copy.',
+		request: 'Any running machine can pass a request to a copy.',
+		answered: 'The website is still up.',
 		leader: (leader: string): string =>
 			`Three of the machines manage the swarm, and ${leader} leads them. What if it fails too?`,
 		leaderOff: (leader: string): string => `${leader} is off. The other two managers stop hearing from it.`,
 		vote: (candidate: string): string => `${candidate} has waited long enough, and asks for votes.`,
 		election: (leader: string): string => `${leader} gets two of the three votes, so it's the new leader.`,
+		healingAgain: (leader: string): string => `${leader} replaces the two lost copies.`,
 		end: 'Eight copies are running again, and nobody had to fix anything. Try it yourself in the first lesson.'
 	}
 };

@@ -24,11 +24,13 @@ export const demo: DemoTexts = {
 		start: '4 台机器组成集群，运行着一个网站的 8 个副本。如果有一台断电呢？',
 		workerOff: (worker) => `${worker} 断电了，上面的 2 个副本也停了。`,
 		healing: '集群发现了故障，在其他机器上启动 2 个新副本。',
-		request: '网站照常可用：每台开着的机器都能把请求转给副本。',
+		request: '每台开着的机器都能把请求转给副本。',
+		answered: '网站照常可用。',
 		leader: (leader) => `有 3 台机器负责管理集群，${leader} 是领导者。如果它也断电呢？`,
 		leaderOff: (leader) => `${leader} 断电了，另外两台收不到它的消息。`,
 		vote: (candidate) => `${candidate} 等不下去了，发起投票。`,
 		election: (leader) => `${leader} 得到 3 票中的 2 票，成为新的领导者。`,
+		healingAgain: (leader) => `${leader} 补上缺少的 2 个副本。`,
 		end: '副本又恢复到 8 个，全程不用人工修复。到第一课亲手试试吧。'
 	}
 };

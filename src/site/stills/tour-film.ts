@@ -1,18 +1,21 @@
 // Simulates the start page's tour, and cuts it into a film.
 import type { Film, Point, Run, Shot } from '../../app/cluster/film/film.ts';
 import { readingMs } from '../../app/cluster/film/pace.ts';
+import { beatsIn, slowRun } from '../../app/cluster/film/slow-runs.ts';
 import { skippedLabel } from '../../app/cluster/film/story-shots.ts';
 import { CREATE_WEBSITE, demoSwarm, REPLICAS } from '../../app/page/contents/demo/swarm.ts';
+import type { RecordedBeat } from '../../app/simulation/worker/beat-finder.ts';
 import { World } from '../../common/eager-world.ts';
 import { Camera } from '../../core/lesson/film/camera.ts';
-import type { Take } from '../../core/lesson/film/footage.ts';
-import type { Action, DiagramName } from '../../core/lesson/lesson-types.ts';
+import type { DiagramName } from '../../core/lesson/lesson-types.ts';
 import { playNow } from '../../core/lesson/run/player.ts';
 import type { Language } from '../../core/locale/languages.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
-import { justBefore, type Moment } from '../../core/view/moments/story.ts';
+import { justBefore } from '../../core/view/moments/story.ts';
 import { runningTasks } from '../../core/view/running.ts';
+import type { Beat } from '../../core/view/slow-motion.ts';
 import type { DemoTexts } from '../../languages/en/demo.ts';
+import { CLUSTER_TEXTS } from '../../languages/narration/cluster-texts.ts';
 
 const WORKER = 'wrk1';
 const FIRST_LEADER = 'mgr1';
@@ -20,120 +23,138 @@ const FIRST_LEADER = 'mgr1';
 const HOLD_MS = 2000;
 /** How long the swarm may take to recover, in virtual ms. */
 const RECOVERY_MS = 120_000;
+/** The machines that get a request each. */
+const VISITED = ['mgr1', 'mgr2', 'mgr3'];
+/** How long each beat lasts, in real ms. A visitor sees all this for the first time, so it's slower than in a lesson. */
+const BEAT_MS: Record<Beat['is'], number> = { trip: 1900, timeout: 1200, ask: 1700, answer: 1500 };
+/** How long a result stays before the next thing happens, and the time to read a short one, in real ms. */
+const REST_MS = 400;
+const RESULT_MS = 2000;
+/** How long new copies take to start, in real ms. */
+const HEALING_MS = 3000;
 
 type Span = Omit<Run, 'ms'>;
 
 export interface TourFootage extends Pick<Film, 'machines' | 'events'> {
-	spans: Record<Exclude<keyof DemoTexts['captions'], 'vote' | 'election'>, Span>;
-	/** The request for votes, and the new leader. */
-	election: [Moment, Moment];
+	spans: Record<Exclude<keyof DemoTexts['captions'], 'answered'>, Span>;
+	beats: RecordedBeat[];
 	nextLeader: string;
 }
 
-/** Cuts the power to a worker, sends a request, and cuts the power to the leader. */
+/** Cuts the power to a worker, sends a request to each other machine, and cuts the power to the leader. */
 export function shootTour(): TourFootage {
 	const world = new World(demoSwarm());
 	const camera = new Camera(world);
 	const { events, machines } = camera;
-	const play = (action: Action): Span => {
-		const from = camera.point;
-		playNow(camera.play(action));
-		return { from, to: camera.point };
+	const wait = (ms: number): Point => {
+		playNow(machines.wait(ms));
+		return camera.point;
 	};
-	const run = (node: string, text: string): Span => play({ type: 'command', node, text });
-	const pullPlug = (machine: string): Take => playNow(camera.play({ type: 'fault', text: `power off ${machine}` }))!;
+	const pullPlug = (machine: string): Point =>
+		playNow(camera.play({ type: 'fault', text: `power off ${machine}` }))!.to;
 	const recover = (): Point => {
 		playNow(machines.until(() => runningTasks(world.view).size === REPLICAS, RECOVERY_MS));
-		playNow(machines.wait(1000));
-		return camera.point;
+		return wait(1000);
 	};
 	const first = (after: Point, matches: (event: SeenEvent) => boolean): SeenEvent =>
 		events.find((event) => event.seq > after.seq && matches(event))!;
-
-	run(FIRST_LEADER, CREATE_WEBSITE);
-	playNow(machines.wait(10_000));
-	const start = camera.point;
-	const workerOff = pullPlug(WORKER).to;
-	const healed = recover();
-	const noticed = justBefore(first(workerOff, ({ type }) => type === 'node.state'));
-	const request = run('mgr3', `curl -s http://${FIRST_LEADER}`);
-	playNow(machines.wait(3000));
-	const led = camera.point;
-	const last = pullPlug(FIRST_LEADER);
-	const leaderOff = last.to;
-	const end = recover();
-	camera.cut();
-	const { moments } = last.stories.find(({ kind }) => kind === 'election')!;
-	const asking = moments.find(({ arrows }) => arrows?.some(({ kind }) => kind === 'vote?'))!;
-	const called = first(leaderOff, (event) => event.type === 'raft.role' && event.role === 'candidate');
-	const at = (point: Point): Span => ({ from: point, to: point });
-	const spans = {
-		start: at(start),
-		workerOff: at(workerOff),
-		healing: { from: noticed, to: healed },
-		request: at(request.to),
-		leader: { from: request.to, to: led },
-		leaderOff: { from: leaderOff, to: justBefore(called) },
-		end: at(end)
+	const firstRole = (after: Point, role: string): Point => {
+		const { t, seq } = first(after, (event) => event.type === 'raft.role' && event.role === role);
+		return { t, seq };
 	};
-	const shapes = world.machines.map(({ hostname: name, address, role }) => ({ name, address, role }));
+	/** Returns the point just before the leader marks a machine as down. */
+	const noticing = (after: Point): Point =>
+		justBefore(first(after, (event) => event.type === 'node.state' && event.node.state === 'down'));
+
+	playNow(camera.play({ type: 'command', node: FIRST_LEADER, text: CREATE_WEBSITE }));
+	const start = wait(10_000);
+	const workerOff = pullPlug(WORKER);
+	const healed = recover();
+	for (const machine of VISITED) {
+		world.browse({ url: `http://${machine}/`, method: 'GET', body: '' }, () => {});
+		wait(REST_MS);
+	}
+	const answered = camera.point;
+	const led = wait(6000);
+	const leaderOff = pullPlug(FIRST_LEADER);
+	const end = recover();
+	const [called, won] = [firstRole(leaderOff, 'candidate'), firstRole(leaderOff, 'leader')];
+	const spans = {
+		start: { from: start, to: start },
+		workerOff: { from: workerOff, to: noticing(workerOff) },
+		healing: { from: noticing(workerOff), to: healed },
+		request: { from: healed, to: answered },
+		leader: { from: answered, to: led },
+		// A candidate refills its timer before it changes its role.
+		leaderOff: { from: leaderOff, to: { ...called, t: called.t - 1 } },
+		vote: { from: called, to: won },
+		election: { from: won, to: { t: won.t + 4500, seq: end.seq } },
+		healingAgain: { from: noticing(leaderOff), to: end },
+		end: { from: end, to: end }
+	};
 	return {
-		machines: shapes,
+		machines: world.machines.map(({ hostname: name, address, role }) => ({ name, address, role })),
 		events,
 		spans,
-		election: [asking, moments.at(-1)!],
+		beats: beatsIn(events).map(({ beat, at }) => ({ at, beat: { ...beat, ms: BEAT_MS[beat.is] } })),
 		nextLeader: world.view.leader()!.machine
 	};
 }
 
 export function tourFilm(
-	{ machines, events, spans, election, nextLeader }: TourFootage,
+	{ machines, events, spans, beats, nextLeader }: TourFootage,
 	t: DemoTexts,
 	language: Language
 ): Film {
 	const { captions } = t;
-	const shot = (chapter: number, diagram: DiagramName, span: Span, caption: string, runMs = 0): Shot => ({
+	const { space, moments } = CLUSTER_TEXTS[language];
+	/** By default, time passes for as long as the caption is there. */
+	const shot = (
+		chapter: number,
+		diagram: DiagramName,
+		span: Span,
+		caption: string,
+		runMs = readingMs(caption)
+	): Shot => ({
 		chapter,
 		diagram,
 		caption,
-		ms: readingMs(caption),
+		ms: Math.max(runMs, readingMs(caption)),
 		picture: { ...span, ms: runMs }
 	});
 	const hold = (label: string): Pick<Shot, 'hold'> => ({ hold: { ms: HOLD_MS, choices: [label] } });
-	const after = (earlier: Span, later: Span): Pick<Shot, 'skipped'> => {
-		const skipped = skippedLabel(later.from.t - earlier.to.t, language);
-		return skipped === undefined ? {} : { skipped };
-	};
-	const shots = [
-		{ ...shot(0, 'replicas', spans.start, captions.start), ...hold(t.pull) },
-		shot(0, 'replicas', spans.workerOff, captions.workerOff(WORKER)),
-		{ ...shot(0, 'replicas', spans.healing, captions.healing, 3000), ...after(spans.workerOff, spans.healing) },
-		shot(1, 'ingress', spans.request, captions.request),
-		{ ...shot(2, 'raft', spans.leader, captions.leader(FIRST_LEADER), 3000), ...hold(t.pullAgain) },
-		shot(2, 'raft', spans.leaderOff, captions.leaderOff(FIRST_LEADER), 4000),
-		// An election takes milliseconds, so it's told in stills.
-		...[captions.vote, captions.election].map((caption, moment): Shot => ({
-			...shot(2, 'raft', spans.end, caption(nextLeader)),
-			picture: { story: 0, moment }
-		})),
+	const spedUp = ({ from, to }: Span): Pick<Shot, 'skipped'> => ({ skipped: moments.spedUp(to.t - from.t) });
+	const later = skippedLabel(spans.healingAgain.from.t - spans.election.to.t, language);
+	const requests = slowRun({ ...spans.request, ms: VISITED.length * REST_MS }, 'ingress', beats);
+	const voting = slowRun({ ...spans.vote, ms: 0 }, 'raft', beats);
+	const shots: Shot[] = [
+		{ ...shot(0, 'replicas', spans.start, captions.start, 0), ...hold(t.pull) },
+		{ ...shot(0, 'replicas', spans.workerOff, captions.workerOff(WORKER)), ...spedUp(spans.workerOff) },
+		shot(0, 'replicas', spans.healing, captions.healing, HEALING_MS),
 		{
-			...shot(2, 'replicas', spans.end, captions.end),
-			...after({ from: election[0].at, to: election[1].at }, spans.end)
-		}
+			chapter: 1,
+			diagram: 'ingress',
+			caption: captions.request + space + captions.answered,
+			leadLength: captions.request.length,
+			ms: requests.ms + RESULT_MS,
+			picture: requests
+		},
+		{ ...shot(2, 'raft', spans.leader, captions.leader(FIRST_LEADER)), ...hold(t.pullAgain) },
+		{ ...shot(2, 'raft', spans.leaderOff, captions.leaderOff(FIRST_LEADER)), ...spedUp(spans.leaderOff) },
+		// This shot ends as the deciding vote arrives, so that the new leader and its caption appear together.
+		{ chapter: 2, diagram: 'raft', caption: captions.vote(nextLeader), ms: voting.ms, picture: voting },
+		shot(2, 'raft', spans.election, captions.election(nextLeader)),
+		{
+			...shot(2, 'replicas', spans.healingAgain, captions.healingAgain(nextLeader), HEALING_MS),
+			...(later && { skipped: later })
+		},
+		shot(2, 'replicas', spans.end, captions.end, 0)
 	];
 	const chapters = Object.entries(t.chapters).map(([id, title]) => ({ id, title }));
-	const [from, to] = [spans.leader.from, election[1].at];
+	const [from, to] = [spans.leader.from, spans.election.to];
 	// Only Raft's diagram draws messages and timers, and they're most of the trace.
 	const isDrawn = ({ type, t: time }: SeenEvent): boolean =>
 		!/^net\.(?:send|recv|drop)$|^raft\.timer$/.test(type) || (time >= from.t - 1000 && time <= to.t);
 	// Cloning unwraps the `JsonOmitted` fields, which the diagrams need.
-	const drawn = structuredClone(events.filter(isDrawn));
-	return {
-		title: t.title,
-		machines,
-		events: drawn,
-		stories: [{ moments: structuredClone(election) }],
-		chapters,
-		shots
-	};
+	return structuredClone({ title: t.title, machines, events: events.filter(isDrawn), stories: [], chapters, shots });
 }

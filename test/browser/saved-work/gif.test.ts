@@ -90,7 +90,7 @@ it("saves a request's story as a GIF without its password, and links it to the s
 	await reader.locator('[data-name=ingress][aria-selected=true]').waitFor();
 });
 
-// A GIF finds what travels by the diagrams' attributes, so a change to a diagram can bring it to a standstill.
+// A GIF finds tasks, timers and heartbeats by the diagrams' attributes, so a change to a diagram can bring it to a standstill.
 it.each([
 	{ story: 'a lost node', machine: 'wrk1' },
 	{ story: 'an election', machine: 'mgr1' }

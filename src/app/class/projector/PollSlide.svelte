@@ -48,7 +48,7 @@
 	let filmState = $derived.by((): PollState['film'] => {
 		if (!player) return film === null || isOverdue ? 'none' : 'coming';
 		const { answers, picture } = player.shot;
-		return answers && 'to' in picture && player.scene.now >= picture.to.t ? 'outcome' : 'ready';
+		return answers && 'to' in picture && player.scene.now >= picture.to.t && !player.scene.beat ? 'outcome' : 'ready';
 	});
 	/** When the room last got something new to look at. */
 	let shownAt = 0;

@@ -13,6 +13,13 @@ const MIN_PHONE_HEIGHT = 260;
 /** Returns true in a narrow and low panel, such as the one above a phone's lesson. Diagrams drop details to fit it. */
 export const isStrip = (size: DiagramSize, height: number): boolean => size === 'phone' && height < MIN_PHONE_HEIGHT;
 
+/** The slow motion of a picture in which messages travel. */
+export interface Live {
+	beat: Beat | undefined;
+	/** In a film or a figure, how far the travellers have got, from 0 to 1. Otherwise, the diagram keeps the time. */
+	share?: number;
+}
+
 /** Props of every component that draws a view model. The view model is replaced on each change, and never mutated. */
 export interface DrawingProps<View> {
 	view: View;
@@ -25,8 +32,7 @@ export interface DrawingProps<View> {
 	language: Language;
 	/** Set while `view` is a moment of a story. */
 	still?: StillOf<View> | undefined;
-	/** Set in the live picture. See `DiagramProps`. */
-	live?: { beat: Beat | undefined } | undefined;
+	live?: Live | undefined;
 	/**
 	 * Called when an element is hovered or focused, with the sequence number of the trace event that explains it. Called
 	 * with undefined when the pointer or focus leaves.

@@ -4,7 +4,7 @@ import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Moment, StillOf } from '../../../core/view/moments/story.ts';
 import type { Subject } from '../../../core/view/subject.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import type { Beat } from '../../../core/view/slow-motion.ts';
+import type { Live } from './diagram-props.ts';
 import { diagramModule } from './diagram-table.ts';
 
 /** Props of every diagram's top-level component. */
@@ -36,8 +36,8 @@ export interface DiagramProps {
 	still?: StillOf<ClusterView> | undefined;
 	/** The moments of the current story that have only just happened, for the live diagram to point out. */
 	recent?: readonly Moment[] | undefined;
-	/** Set in the live picture, whose messages travel in slow motion instead of being acted out afterwards. */
-	live?: { beat: Beat | undefined } | undefined;
+	/** Without this, nothing travels, and the diagram only shows results. */
+	live?: Live | undefined;
 	/** What to draw large. Without it, nothing is preferred. */
 	subject?: Subject | undefined;
 	/** True while a prediction is open. The diagram then shows its premises, but nothing that follows from them. */

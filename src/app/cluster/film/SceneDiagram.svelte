@@ -31,7 +31,15 @@
 	provideStage({ machines: idle });
 
 	// Derive each prop separately, so that a frame only updates what has changed.
-	let { cluster, diagram, now, still, machines, show, isAsked } = $derived(scene);
+	let { cluster, diagram, now, still, machines, show, isAsked, beat, share } = $derived(scene);
+	const live = {
+		get beat() {
+			return beat;
+		},
+		get share() {
+			return share;
+		}
+	};
 	let subjectKey = $derived(JSON.stringify(scene.subject));
 	let subject = $derived(subjectKey ? untrack(() => scene.subject) : undefined);
 	let version = $derived(scene.cluster.version);
@@ -76,6 +84,7 @@
 					log={show.includes('log')}
 					beliefs={show.includes('beliefs')}
 					{still}
+					{live}
 					{subject}
 					{isAsked}
 					{hasTerminal}

@@ -9,6 +9,7 @@
 	import type { Scene } from './film.ts';
 	import SceneDiagram from './SceneDiagram.svelte';
 	import SceneTerminal from './SceneTerminal.svelte';
+	import SlowMotionTag from './SlowMotionTag.svelte';
 
 	interface Props {
 		scene: Scene;
@@ -47,6 +48,7 @@
 <div class="screen">
 	<div class="stage">
 		{#if hasDiagram}<SceneDiagram {scene} {language} {rate} {asText} {size} hasTerminal={rows > 0} {onmachine} />{/if}
+		{#if hasDiagram && scene.beat}<SlowMotionTag {language} />{/if}
 	</div>
 	<div class="band">
 		<!-- In a paragraph, the lesson's styles would let a line break between code and its punctuation. -->
@@ -80,6 +82,8 @@
 	}
 
 	.stage {
+		--tag-bottom: -0.6rem;
+
 		position: relative;
 		flex: 1;
 		min-height: 0;

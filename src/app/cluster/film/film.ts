@@ -2,7 +2,9 @@
 import type { DiagramName, Showable } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Moment, StillOf } from '../../../core/view/moments/story.ts';
+import type { Beat } from '../../../core/view/slow-motion.ts';
 import type { Subject } from '../../../core/view/subject.ts';
+import type { RecordedBeat } from '../../simulation/worker/beat-finder.ts';
 import type { DiagramProps } from '../diagrams/diagram.ts';
 
 /** The rows of a film's terminal, which its commands and their output share. */
@@ -36,6 +38,7 @@ export interface Shot {
 	diagram: DiagramName;
 	/** The diagram's optional parts, such as Raft's log. */
 	show?: readonly Showable[];
+	/** A story's moment begins with its messages on their way. */
 	picture: Run | { story: number; moment: number };
 	caption: string;
 	/**
@@ -43,6 +46,8 @@ export interface Shot {
 	 * rest, with the answer, when the run is over.
 	 */
 	leadLength?: number;
+	/** How long after the command those first characters appear, in real ms. */
+	leadDelay?: number;
 	command?: ShotCommand;
 	/** Says how much time was left out before this shot or is compressed in it, as in "12 s later". */
 	skipped?: string;
@@ -60,6 +65,8 @@ export interface Run {
 	from: Point;
 	to: Point;
 	ms: number;
+	/** The beats of slow motion at which it stops. Their time is part of `ms`. */
+	beats?: readonly RecordedBeat[];
 }
 
 /** The command or fault that a shot is about. */
@@ -100,6 +107,9 @@ export interface Scene extends Pick<Shot, 'diagram' | 'caption'> {
 	/** Virtual seconds per real second, or 0 while the picture stands still. */
 	speed: number;
 	still: StillOf<ClusterView> | undefined;
+	beat?: Beat | undefined;
+	/** How far the travellers of the beat or the still have got, from 0 to 1. */
+	share: number;
 	/** `typed` is the number of the text's characters that are visible, and `above` has the shot's earlier commands. */
 	command: (SceneCommand & { typed: number; above?: readonly SceneCommand[] }) | undefined;
 	skipped: string | undefined;

@@ -35,3 +35,6 @@ export const runMs = (virtualMs: number): number =>
 
 /** The shortest wait that a film mentions when it skips it, in virtual ms. */
 export const NOTABLE_WAIT_MS = 2000;
+
+/** With reduced motion, a traveller stands at this share of its way for the whole beat. */
+export const HALFWAY = 0.5;

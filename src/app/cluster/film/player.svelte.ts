@@ -1,7 +1,8 @@
 import type { Film, Hold, Scene, Shot } from './film.ts';
+import { HALFWAY } from './pace.ts';
 import { Reel } from './reel.ts';
 
-/** The shortest interval between two frames, in real ms. The diagrams animate their marks in between. */
+/** The shortest interval between two frames, in real ms. It doesn't apply to travellers, which the film moves itself. */
 const FRAME_MS = 32;
 /** The most time that one frame can cover, so that the film doesn't jump after the page was busy or hidden. */
 const MAX_LAG_MS = 250;
@@ -24,11 +25,16 @@ export class Player {
 	choice = $state<string>();
 	readonly index: number = $derived.by(() => this.reel.shotAt(this.position));
 	readonly shot: Shot = $derived.by(() => this.film.shots[this.index]!);
-	readonly scene: Scene = $derived.by(() => this.reel.sceneAt(this.position));
+	readonly scene: Scene = $derived.by(() => {
+		const scene = this.reel.sceneAt(this.position);
+		return this.isMotionReduced && scene.share < 1 ? { ...scene, share: scene.beat ? HALFWAY : 1 } : scene;
+	});
 	readonly isOver: boolean = $derived.by(() => this.position >= this.reel.ms);
 	/** The hold that the viewer can end now. */
 	readonly hold: Hold | undefined = $derived(this.isOver ? undefined : this.shot.hold);
 	private frame: number | undefined;
+	private readonly isMotionReduced =
+		'matchMedia' in globalThis && matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 	constructor(readonly film: Film) {
 		this.reel = new Reel(film);
@@ -43,7 +49,7 @@ export class Player {
 		const next = (): void => {
 			this.frame = requestAnimationFrame(next);
 			const now = performance.now();
-			if (now - last < FRAME_MS) return;
+			if (now - last < FRAME_MS && this.scene.share === 1) return;
 			if (this.isSeen) this.advance(Math.min(MAX_LAG_MS, now - last));
 			last = now;
 		};

@@ -1,5 +1,6 @@
 import type { Language } from '../../../core/locale/languages.ts';
 import type { Statement, Story } from '../../../core/view/moments/story.ts';
+import { travelOf } from '../../../core/view/moments/travel.ts';
 import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import type { TwoParts } from '../../../languages/narration/moment-text.ts';
 import type { Shot } from './film.ts';
@@ -39,7 +40,15 @@ export function storyShots(story: Story, index: number, narrator: Narrator, lang
 	return story.moments.map(({ statement, diagram, at }, moment) => {
 		const caption = captionOf(statement, story, narrator, language);
 		const skipped = skippedLabel(at.t - (story.moments[moment - 1]?.at ?? at).t, language);
+		const travel = travelOf({ moments: story.moments, index: moment });
 		const picture = { story: index, moment };
-		return { chapter: 0, ms: readingMs(caption), diagram, picture, caption, ...(skipped && { skipped }) };
+		return {
+			chapter: 0,
+			ms: readingMs(caption) + (travel?.isResult ? travel.ms : 0),
+			diagram,
+			picture,
+			caption,
+			...(skipped && { skipped })
+		};
 	});
 }

@@ -1,5 +1,6 @@
 import { sum } from 'd3';
 import type { ClusterView } from '../../../core/view/cluster.ts';
+import { travelOf } from '../../../core/view/moments/travel.ts';
 import { runningContainers, runningTasks } from '../../../core/view/running.ts';
 import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import type { PictureTexts } from '../../../languages/en/picture.ts';
@@ -29,17 +30,20 @@ export function cutFilm(told: Cut, views: readonly ClusterView[], past: Past): F
 	});
 	const reading = captions.map((caption, i) => (moments[i]!.part === 'later task' ? 0 : readingMs(caption)));
 	const laterMs = LATER_TASK_MS * moments.filter(({ part }) => part === 'later task').length;
-	const pace = Math.min(1, (FILM_MS - laterMs) / sum(reading));
 	const own = moments.filter(({ part }) => part !== 'opening');
 	const commands = commandsBelow(own, past);
 	// A story's layout has a seat for every task of every moment. In an update, half of them would be empty.
 	const isApart = cut.kind === 'update';
+	const travelling = moments.map(
+		(one, index) => travelOf(isApart ? { moments: [one], index: 0 } : { moments, index })?.ms ?? 0
+	);
+	const pace = Math.min(1, (FILM_MS - laterMs - sum(travelling)) / sum(reading));
 	const shots = moments.map((moment, i): Shot => {
 		const command = commands[own.indexOf(moment)];
 		const skipped = moment.part ? undefined : skippedLabel(moment.at.t - (moments[i - 1] ?? moment).at.t, language);
 		return {
 			chapter: 0,
-			ms: Math.round(reading[i]! * pace) || LATER_TASK_MS,
+			ms: travelling[i]! + (Math.round(reading[i]! * pace) || LATER_TASK_MS),
 			diagram: moment.diagram,
 			picture: isApart ? { story: i, moment: 0 } : { story: 0, moment: i },
 			caption: mask.sentence(captions[i]!),

@@ -16,6 +16,8 @@ import type { PictureFormat, Subject } from './subject.ts';
 const ENCODER = new Lazy(() => import('../../ui/pictures/gif-writer.ts'));
 /** The share of a GIF's time that goes into measuring its scenes, and then into tracing them. */
 const PASS = 0.1;
+/** A scene whose traveller has made no more than this share of its way is the first of that way. */
+const FIRST_SHARE = 0.01;
 
 export interface Drawn {
 	file: Blob;
@@ -78,7 +80,10 @@ async function drawGif(subject: Subject, job: Job): Promise<Drawn> {
 	};
 	const traced = await withSheet(subject, { heading, hasTerminal, isFilm: true }, async (sheet) => {
 		for (const i of scenes.keys()) {
-			await sheet.show(sceneOf(i));
+			const scene = sceneOf(i);
+			// Only the traveller moves during most of its way.
+			if (scene.share > FIRST_SHARE && scene.share < 1) continue;
+			await sheet.show(scene);
 			sheet.measure();
 			job.onprogress((PASS * (i + 1)) / scenes.length);
 		}

@@ -1,5 +1,8 @@
-import { sum } from 'd3';
+import { range, sum } from 'd3';
+import { travelOf } from '../../../core/view/moments/travel.ts';
+import type { Film, Shot } from '../film/film.ts';
 import type { Reel } from '../film/reel.ts';
+import { stretchesOf, type Stretch } from '../film/run-state.ts';
 
 /** The limits of a GIF. docs/reference/limits.md states them. */
 export const MAX_SCENES = 100;
@@ -8,6 +11,9 @@ export const MAX_MEGABYTES = 5;
 const FRAME_MS = 250;
 /** The number of scenes that a film's runs share. */
 const RUN_FRAMES = 24;
+/** The shortest time between two scenes with a traveller, in ms, and the number of those that a film has. */
+const TRAVEL_MS = 80;
+const TRAVEL_FRAMES = 50;
 /** How much longer the last frame stays, so that viewers notice the end of the loop, in ms. */
 const REST_MS = 1500;
 /** The usual time between two frames of a motion, in ms. */
@@ -27,19 +33,35 @@ export interface Frame {
 	ms: number;
 }
 
+/** Returns the parts of a shot in which something changes. Time is held while something travels. */
+function partsOf({ picture }: Shot, { stories }: Film): Pick<Stretch, 'start' | 'ms' | 'isHeld'>[] {
+	if (!('story' in picture)) return stretchesOf(picture);
+	const travel = travelOf({ moments: stories[picture.story]!.moments, index: picture.moment });
+	return [{ start: 0, ms: travel?.ms ?? 0, isHeld: true }];
+}
+
 /**
- * Chooses the frames of a film's GIF that show a new scene: one for each still, and several for each run.
+ * Chooses the frames of a film's GIF that show a new scene: one for each still, and several for each run and for each
+ * traveller's way.
  * @throws TooLargeError
  */
 export function framesOf({ film, starts, ms }: Reel): Frame[] {
-	const runs = film.shots.map(({ picture }) => ('ms' in picture ? picture.ms : 0));
-	const step = Math.max(FRAME_MS, sum(runs) / RUN_FRAMES);
-	const positions = runs.flatMap((run, shot) => {
-		const count = Math.ceil(run / step);
-		const offsets = [...Array.from({ length: count }, (_, i) => (i * run) / count), run];
-		return offsets.filter((offset) => offset < film.shots[shot]!.ms).map((offset) => starts[shot]! + offset);
+	const parts = film.shots.map((shot) => partsOf(shot, film));
+	const totalMs = (isHeld: boolean): number => sum(parts.flat(), (part) => (part.isHeld === isHeld ? part.ms : 0));
+	const runStep = Math.max(FRAME_MS, totalMs(false) / RUN_FRAMES);
+	const travelStep = Math.max(TRAVEL_MS, totalMs(true) / TRAVEL_FRAMES);
+	const scenes = parts.flatMap((own, shot) => {
+		const moving = own.flatMap(({ start, ms: length, isHeld }) => {
+			const count = length < MOTION_MS ? 0 : Math.ceil(length / (isHeld ? travelStep : runStep));
+			return range(count).map((i) => ({ offset: Math.ceil(start + (i * length) / count), isHeld }));
+		});
+		const end = { offset: Math.round(own.at(-1)!.start + own.at(-1)!.ms), isHeld: false };
+		return [...moving, end]
+			.filter(({ offset }) => offset < film.shots[shot]!.ms)
+			.map(({ offset, isHeld }) => ({ position: starts[shot]! + offset, isHeld }));
 	});
-	if (positions.length > MAX_SCENES) throw new TooLargeError();
+	if (scenes.filter(({ isHeld }) => !isHeld).length > MAX_SCENES) throw new TooLargeError();
+	const positions = scenes.map(({ position }) => position);
 	return positions.map((position, i) => ({ position, ms: (positions[i + 1] ?? ms + REST_MS) - position }));
 }
 

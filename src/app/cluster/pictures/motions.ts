@@ -1,8 +1,9 @@
 // Animates the traced drawing of a scene. The diagrams' own animations run in real time, so a GIF can't capture them.
-// This finds their marks by the attributes that the drawing has kept.
+// This finds their marks by the attributes that the drawing has kept. Travellers follow the film's clock, and have scenes.
 import type { Point } from '../diagrams/motion.ts';
 import { easeSinInOut, interpolateNumber, max, range } from 'd3';
 import type { TaskSummary } from '../../../core/trace-events.ts';
+import { travelOf } from '../../../core/view/moments/travel.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import { svgElement } from '../../ui/pictures/svg-copy.ts';
 import type { Scene } from '../film/film.ts';
@@ -24,14 +25,11 @@ const MAX_STAGGER_MS = 900;
 const HONEY = '#e69f00';
 
 /** @param before the last drawing of the same diagram, if there is one */
-export function motionsOf(drawing: Element, before: Element | undefined, { still }: Pick<Scene, 'still'>): Motion[] {
-	const moment = still?.moments[still.index];
-	const tasks = before ? taskTrips(drawing, before) : [];
-	const timers = before && still ? timersRunningOut(drawing, before) : [];
-	const messages = messageTrips(drawing, before, moment?.tag === 'timer' ? lengthOf(timers) : 0);
-	const request = requestTrips(drawing, before, moment && moment.hop === undefined);
-	const own = [...tasks, ...timers, ...messages, ...request];
-	if (own.length > 0 || !still) return own;
+export function motionsOf(drawing: Element, before: Element | undefined, scene: Scene): Motion[] {
+	const { still, share } = scene;
+	if (share < 1) return [];
+	const own = before ? [...taskTrips(drawing, before), ...(still ? timersRunningOut(drawing, before) : [])] : [];
+	if (own.length > 0 || !still || travelOf(still)) return own;
 	const isBeforeDown = still.moments.slice(still.index + 1).some(({ statement }) => statement.is === 'down');
 	return [...traffic(drawing), ...heartbeats(drawing, isBeforeDown)];
 }
@@ -77,7 +75,7 @@ function wireTo(machine: string, drawing: Element): SVGPathElement | undefined {
 function traffic(drawing: Element): Motion[] {
 	return all(drawing, '[data-wire][data-look=busy]').map((wire) => {
 		const isToPanel = all(wire, '.tip').some((tip) => matrixOf(tip).a < 0);
-		return dot(pathIn(wire), { delay: 0, ms: TRIP_MS, isBack: isToPanel, fill: HONEY });
+		return dot(pathIn(wire), { delay: 0, ms: TRIP_MS, isBack: isToPanel });
 	});
 }
 
@@ -90,9 +88,7 @@ function heartbeats(drawing: Element, hasAgents: boolean): Motion[] {
 			isBack: true
 		}))
 	];
-	return ways.flatMap(({ path, isBack }) =>
-		[0, 1.5 * HOP_MS].map((delay) => dot(path, { delay, ms: HOP_MS, isBack, fill: HONEY }))
-	);
+	return ways.flatMap(({ path, isBack }) => [0, 1.5 * HOP_MS].map((delay) => dot(path, { delay, ms: HOP_MS, isBack })));
 }
 
 /** Shrinks the bars of the election timers that get no heartbeats. */
@@ -107,55 +103,10 @@ function timersRunningOut(drawing: Element, before: Element): Motion[] {
 	});
 }
 
-/** Draws Raft's new messages from left to right, and shows each new bubble once those before it have arrived. */
-function messageTrips(drawing: Element, before: Element | undefined, start: number): Motion[] {
-	const paths = added(drawing, before, '[data-message]', (one) => pathIn(one).getAttribute('d')).map(pathIn);
-	/** Returns when the messages have arrived that start before `left`, and end by `right`. */
-	const arrivalAt = (left: number, right: number): number => {
-		const earlier = paths.filter((path) => pointAt(path, 0).x < left - 1 && pointAt(path, 1).x <= right);
-		return max(earlier, (path) => delayOf(path) + HOP_MS) ?? start;
-	};
-	const delayOf = (path: SVGPathElement): number => arrivalAt(pointAt(path, 0).x, pointAt(path, 0).x);
-	const bubbles = added(drawing, before, '[data-bubble]', (one) => `${one.dataset['bubble']} ${one.textContent}`);
-	return [
-		...paths.flatMap((path) => traced(path, delayOf(path))),
-		...bubbles.flatMap((bubble) => {
-			const box = bubble.querySelector('rect') ?? undefined;
-			const delay = arrivalAt(numberOf(box, 'x'), numberOf(box, 'x') + numberOf(box, 'width'));
-			return delay > 0 ? { delay, ms: 0, step: (share: number) => show(bubble, share === 1) } : [];
-		})
-	];
-}
-
-/**
- * Draws a request's new hops, and sends its reply back.
- * @param isAnswer in a story, whether the moment is the request's end
- */
-function requestTrips(drawing: Element, before: Element | undefined, isAnswer: boolean | undefined): Motion[] {
-	const hops = added<SVGPathElement>(drawing, before, '[data-hop]', (hop) => hop.getAttribute('d'));
-	const there = hops.flatMap((hop, i) => traced(hop, i * HOP_MS));
-	if (!(isAnswer ?? hops.length > 0)) return there;
-	const back = all<SVGPathElement>(drawing, '.flight:not(.failed, .waiting) > [data-hop]').reverse();
-	const replies = back.map((hop, i) =>
-		dot(hop, { delay: (hops.length + i) * HOP_MS, ms: HOP_MS, isBack: true, fill: '#fff' })
-	);
-	return [...there, ...replies];
-}
-
-/** Animates a path, which grows behind a moving dot. Its end mark is the next SVG element, and appears last. */
-function traced(path: SVGPathElement, delay: number): Motion[] {
-	const [whole, end] = [path.cloneNode() as SVGPathElement, path.nextElementSibling];
-	const step = (share: number): void => {
-		path.setAttribute('d', (share === 1 ? whole : pathThrough(pointsOf(whole, share))).getAttribute('d')!);
-		if (end) show(end, share === 1);
-	};
-	return [{ delay, ms: HOP_MS, step }, dot(path, { delay, ms: HOP_MS, isBack: false, fill: HONEY })];
-}
-
-function dot(path: SVGPathElement, options: Omit<Motion, 'step'> & { isBack: boolean; fill: string }): Motion {
-	const { delay, ms, isBack, fill } = options;
+function dot(path: SVGPathElement, options: Omit<Motion, 'step'> & { isBack: boolean }): Motion {
+	const { delay, ms, isBack } = options;
 	const way = path.cloneNode() as SVGPathElement;
-	const circle = svgElement('circle', { r: 4.5, fill, stroke: '#12181b', 'stroke-width': 1.2 });
+	const circle = svgElement('circle', { r: 4.5, fill: HONEY, stroke: '#12181b', 'stroke-width': 1.2 });
 	const step = (share: number): void => {
 		if (share === 0 || share === 1) return circle.remove();
 		const { x, y } = pointAt(way, isBack ? 1 - share : share);
@@ -163,17 +114,6 @@ function dot(path: SVGPathElement, options: Omit<Motion, 'step'> & { isBack: boo
 		path.closest('svg')!.append(circle);
 	};
 	return { delay, ms, step };
-}
-
-/** Returns the marks whose key the earlier drawing doesn't have. */
-function added<Mark extends SVGElement = SVGElement>(
-	drawing: Element,
-	before: Element | undefined,
-	selector: string,
-	keyOf: (mark: Mark) => string | null
-): Mark[] {
-	const known = new Set(before && all<Mark>(before, selector).map(keyOf));
-	return all<Mark>(drawing, selector).filter((mark) => !known.has(keyOf(mark)));
 }
 
 const all = <Mark extends SVGElement = SVGGraphicsElement>(root: Element, selector: string): Mark[] => [
@@ -195,8 +135,7 @@ function centreOf(task: SVGGraphicsElement): Point {
 	return { x: e + numberOf(box, 'width') / 2, y: f + numberOf(box, 'height') / 2 };
 }
 
-/** Returns points along a path, or along its first part. */
-const pointsOf = (path: SVGPathElement, share = 1): Point[] => range(33).map((i) => pointAt(path, (share * i) / 32));
+const pointsOf = (path: SVGPathElement): Point[] => range(33).map((i) => pointAt(path, i / 32));
 
 const pathThrough = (points: readonly Point[]): SVGPathElement =>
 	svgElement('path', { d: `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}` }) as SVGPathElement;

@@ -107,6 +107,7 @@ function sceneOf(session: Session, { diagram, title, show }: View): (past: Past)
 			cluster,
 			now,
 			speed: 0,
+			share: 1,
 			still: undefined,
 			caption: news ? mask.sentence(captionOf(news.headline, news.story, explainer, language)) : title,
 			command: command && { ...command, typed: command.text.length, lines: command.output[0]?.lines ?? [] },

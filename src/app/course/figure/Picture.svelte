@@ -8,12 +8,13 @@
 	import { providePanelSizes, Size } from '../../cluster/diagrams/frame/size.svelte.ts';
 	import { NARROW_BELOW } from '../../cluster/diagrams/frame/still.ts';
 	import RequestSentence from '../../cluster/explanation/RequestSentence.svelte';
+	import SlowMotionTag from '../../cluster/film/SlowMotionTag.svelte';
 	import Heartbeats from './Heartbeats.svelte';
 
 	interface Props
 		extends
 			Pick<DiagramProps, 'machines' | 'now' | 'language'>,
-			Partial<Pick<DiagramProps, 'speed' | 'playing' | 'watch' | 'isAsked'>> {
+			Partial<Pick<DiagramProps, 'speed' | 'playing' | 'watch' | 'isAsked' | 'live'>> {
 		figure: Figure;
 		/** For a live figure, pass a reactive getter such as `run.cluster` directly. A `$derived` would hide its mutations. */
 		cluster: DiagramProps['source']['cluster'];
@@ -33,6 +34,7 @@
 		speed = 1,
 		playing = false,
 		isAsked = false,
+		live,
 		watch = () => ignore
 	}: Props = $props();
 	let source = $derived({ cluster });
@@ -59,6 +61,7 @@
 			log={figure.show.includes('log')}
 			beliefs={figure.show.includes('beliefs')}
 			{isAsked}
+			{live}
 			{watch}
 			onpick={ignore}
 			onmenu={ignore}
@@ -67,10 +70,12 @@
 				{source}
 				{language}
 			/>{/if}
+		{#if !asText && live?.beat}<SlowMotionTag {language} />{/if}
 	</div>{/if}
 
 <style>
 	.drawn {
+		position: relative;
 		padding-block: 10px;
 	}
 </style>

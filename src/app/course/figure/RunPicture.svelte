@@ -26,6 +26,7 @@
 		machines={run.machines}
 		now={run.now}
 		speed={run.speed}
+		live={run}
 		watch={(watcher) => run.facts.watch(watcher)}
 		{playing}
 		{isAsked}

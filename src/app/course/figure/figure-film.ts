@@ -7,6 +7,7 @@ import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import { EventExplainer } from '../../cluster/explanation/event-explainer.ts';
 import type { Film, Point, Shot, ShotCommand } from '../../cluster/film/film.ts';
 import { NOTABLE_WAIT_MS, readingMs } from '../../cluster/film/pace.ts';
+import { beatsIn, slowRun } from '../../cluster/film/slow-runs.ts';
 import { captionOf, skippedLabel } from '../../cluster/film/story-shots.ts';
 import type { Mask } from '../../cluster/pictures/mask/mask.ts';
 import { maskedData } from '../../cluster/pictures/mask/masked-data.ts';
@@ -41,6 +42,8 @@ export function figureFilm(figure: Figure, trace: FigureTrace, { machines, langu
 	const settled = { ...last, t: Math.min(end, (change?.t ?? end) + SETTLING_MS) };
 	const speed = Math.max(1, (settled.t - from.t) / RUNS_MS);
 	const common = { chapter: 0, diagram: figure.view, show: shownParts(figure) };
+	const masked = maskedData(events, mask);
+	const beats = beatsIn(masked);
 	const transcript = [...trace.commands];
 
 	function commandOf(action: SeenEvent | undefined): ShotCommand | undefined {
@@ -64,11 +67,11 @@ export function figureFilm(figure: Figure, trace: FigureTrace, { machines, langu
 			: title;
 		const virtualMs = to.t - start.t;
 		const run = Math.round(virtualMs / speed);
-		const ms = Math.max(run + AFTER_RUN_MS, isFault ? readingMs(caption) : COMMAND_MS);
+		const picture = slowRun({ from: start, to, ms: run }, figure.view, beats);
+		const ms = Math.max(picture.ms + AFTER_RUN_MS, isFault ? readingMs(caption) : COMMAND_MS);
 		const command = commandOf(action);
 		const isSpedUp = virtualMs - run >= NOTABLE_WAIT_MS;
 		const skipped = isSpedUp ? CLUSTER_TEXTS[language].moments.spedUp(virtualMs) : undefined;
-		const picture = { from: start, to, ms: run };
 		return { ...common, ms, caption, picture, ...(command && { command }), ...(skipped && { skipped }) };
 	}
 
@@ -91,7 +94,7 @@ export function figureFilm(figure: Figure, trace: FigureTrace, { machines, langu
 	return {
 		title,
 		machines,
-		events: maskedData(events, mask),
+		events: masked,
 		stories: [],
 		chapters: [{ id: figure.id, title }],
 		shots

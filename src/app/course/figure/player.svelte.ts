@@ -2,10 +2,9 @@ import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figur
 import { startSetting } from '../../../core/lesson/figure/settings.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { isSame, type Choices, type Result } from './choices.ts';
+import { isMotionReduced } from './reduced-motion.ts';
 import { LIVE } from './lazy.ts';
 import type { Run } from './run.svelte.ts';
-
-const isMotionReduced = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 /** The state of a figure: its control settings, the current run, and the last two results. */
 export class Player implements Choices {

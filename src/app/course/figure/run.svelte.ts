@@ -1,8 +1,12 @@
 import type { MachineInfo } from '../../../common/machine-info.ts';
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
 import { scriptOf } from '../../../core/lesson/figure/settings.ts';
+import { upTo } from '../../../core/view/moments/request.ts';
+import type { Beat } from '../../../core/view/slow-motion.ts';
+import { HALFWAY } from '../../cluster/film/pace.ts';
 import { Facts } from '../../simulation/session/facts.svelte.ts';
 import { FigurePlayback } from '../../simulation/worker-client/figure-playback.ts';
+import { isMotionReduced } from './reduced-motion.ts';
 
 interface RunListener {
 	/** Called when the first frame is ready. */
@@ -18,6 +22,9 @@ export class Run {
 	readonly machines: MachineInfo[];
 	now = $state(0);
 	speed = $state(1);
+	beat = $state.raw<Beat>();
+	/** How far the beat's travellers have got, from 0 to 1. */
+	share = $state(1);
 	/** Playback progress, from 0 to 1. */
 	progress = $state(0);
 	/** Virtual seconds since the figure's `play` script started. */
@@ -40,6 +47,7 @@ export class Run {
 				frame: (events, now) => {
 					this.facts.apply(events, undefined);
 					this.facts.emit(events);
+					this.followBeat();
 					this.now = now;
 					this.speed = this.playback.speed;
 					this.progress = this.playback.progress;
@@ -56,6 +64,15 @@ export class Run {
 			},
 			{ isInstant }
 		);
+	}
+
+	private followBeat(): void {
+		const { beat, share = 1 } = this.playback.slowMotion ?? {};
+		this.share = beat && isMotionReduced() ? HALFWAY : share;
+		if (beat === this.beat) return;
+		this.beat = beat;
+		this.facts.flush();
+		if (beat?.topic === 'request') this.facts.addPending(upTo(Infinity, beat.journey));
 	}
 
 	get cluster(): Facts['cluster'] {

@@ -86,6 +86,7 @@ function sceneOf({ figure, machines, cluster, now, transcript }: Moment, caption
 		cluster: maskedData(cluster, mask),
 		now,
 		speed: 0,
+		share: 1,
 		still: undefined,
 		caption: mask.sentence(caption),
 		command: last && { machine: last.node, text, typed: text.length, lines: shownOutput(last.text, last.output, mask) },

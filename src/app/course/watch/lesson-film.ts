@@ -7,6 +7,7 @@ import type { Story } from '../../../core/view/moments/story.ts';
 import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import { EventExplainer } from '../../cluster/explanation/event-explainer.ts';
 import type { Film, Point, Shot } from '../../cluster/film/film.ts';
+import { beatsIn } from '../../cluster/film/slow-runs.ts';
 import { captionOf, skippedLabel } from '../../cluster/film/story-shots.ts';
 import { isSignificant } from '../../simulation/session/event-log.ts';
 import { editedCues, writtenCues, type CuedStep } from './cues.ts';
@@ -25,7 +26,8 @@ export function lessonFilm(lesson: Lesson, footage: Footage, translateNote = (li
 	const { machines, events, steps } = footage;
 	const stories = steps.flatMap(({ takes }) => takes.flatMap((take) => take.stories));
 	const narrator = new EventExplainer(events.filter((event) => !isNoise(event)));
-	const studio: Studio = { lesson, narrator, translateNote, changes: events.filter(isVisibleChange), stories };
+	const changes = events.filter(isVisibleChange);
+	const studio: Studio = { lesson, narrator, translateNote, changes, stories, beats: beatsIn(events) };
 	const cued = cuedSteps(steps, studio);
 	const uncut = cued.flatMap((one, chapter) => stepShots(one, studio).map((shot) => ({ ...shot, chapter })));
 	const chapters = cued.map(({ step: { id, title, subject } }) => ({ id, title, subject }));

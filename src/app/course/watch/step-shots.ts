@@ -6,7 +6,10 @@ import type { Story } from '../../../core/view/moments/story.ts';
 import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import type { Point, Shot } from '../../cluster/film/film.ts';
 import { NOTABLE_WAIT_MS, readingMs, runMs, typingMs } from '../../cluster/film/pace.ts';
+import { stretchesOf } from '../../cluster/film/run-state.ts';
+import { slowRun } from '../../cluster/film/slow-runs.ts';
 import { storyShots, type Narrator } from '../../cluster/film/story-shots.ts';
+import type { RecordedBeat } from '../../simulation/worker/beat-finder.ts';
 import type { Cue, CuedStep } from './cues.ts';
 import { shotCommand } from './shot-command.ts';
 
@@ -19,6 +22,7 @@ export interface Studio {
 	changes: readonly SeenEvent[];
 	/** The film's stories. Shots refer to them by index. */
 	stories: readonly Story[];
+	beats: readonly RecordedBeat[];
 }
 
 /** The time to look at a result, and at each line of its output, in real ms. */
@@ -120,19 +124,26 @@ function runningShot(cue: Cue, told: Point | undefined, end: Point, step: Step, 
 	const command = { ...shotCommand(takes, caption, step, studio.translateNote), isTyped };
 	const from = told ? { t: told.t, seq: Math.min(told.seq, end.seq) } : cue.at;
 	const virtualMs = end.t - from.t;
-	const picture = { from, to: end, ms: Math.min(MAX_RUN_MS, runMs(virtualMs)) };
+	const diagram = view ?? diagramOf(step, last, lesson);
+	const run = { from, to: end, ms: Math.min(MAX_RUN_MS, runMs(virtualMs)) };
+	const picture = slowRun(run, diagram, studio.beats);
 	const commands = [...(command.earlier ?? []), command];
 	const lines = commands.flatMap(({ output }) => output.at(-1)?.lines ?? []).length;
 	const leadLength = FIRST_SENTENCE.exec(caption)![0].length;
 	const result = `${caption.slice(leadLength)} ${answers?.[0] ?? ''}`;
 	const afterRunMs = Math.max(LOOK_MS + lines * LINE_MS, readingMs(result));
-	const afterEnterMs = Math.max(picture.ms + afterRunMs, readingMs(caption.slice(0, leadLength) + result));
-	const isFast = virtualMs >= NOTABLE_WAIT_MS && virtualMs >= picture.ms * NOTABLE_SPEED;
+	// A sentence about a request usually tells its outcome, so it waits until the first one has come back.
+	const isOutcome = last.effect === 'request' && (takes[0]!.effect === 'request' || leadLength === caption.length);
+	const trip = isOutcome ? stretchesOf(picture).find(({ isHeld }) => isHeld) : undefined;
+	const leadDelay = trip ? Math.ceil(trip.start + trip.ms) : 0;
+	const afterEnterMs = Math.max(picture.ms + afterRunMs, leadDelay + readingMs(caption.slice(0, leadLength) + result));
+	const isFast = virtualMs >= NOTABLE_WAIT_MS && virtualMs >= run.ms * NOTABLE_SPEED;
 	return {
 		caption,
 		leadLength,
+		leadDelay,
 		command,
-		diagram: view ?? diagramOf(step, last, lesson),
+		diagram,
 		ms: (isTyped ? typingMs(commands[0]!.text) : 0) + afterEnterMs,
 		picture,
 		...(answers && { answers }),

@@ -1,6 +1,9 @@
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
 import { scriptOf } from '../../../core/lesson/figure/settings.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
+import { isDrawn } from '../../../core/view/ingress/port-requests.ts';
+import type { Beat } from '../../../core/view/slow-motion.ts';
+import type { RecordedBeat } from '../worker/beat-finder.ts';
 import { EventFilter, FILTER_SPEED } from '../worker/event-filter.ts';
 import type { FigureResult, FigureCommand } from '../worker/figures.ts';
 import type { HashedRecording } from '../worker/protocol.ts';
@@ -8,6 +11,8 @@ import { callFigures, nextRunId } from './figure-worker.ts';
 
 /** The interval between frames, in real ms. */
 const FRAME_MS = 33;
+/** The same during a beat, whose travellers only move with the frames. */
+const BEAT_FRAME_MS = 16;
 /** The maximum real time that one frame can cover, so that playback doesn't jump after the page was busy or hidden. */
 const MAX_LAG_MS = 250;
 /**
@@ -46,12 +51,16 @@ export class FigurePlayback {
 	from = 0;
 	/** The text of the most recent command or fault. */
 	running = '';
+	/** The beat of slow motion at which time stands still, and how much of it has passed, from 0 to 1. */
+	slowMotion: { beat: Beat; share: number } | undefined;
 	private readonly id = nextRunId();
 	private readonly presses: string[];
 	private readonly isInstant: boolean;
 	private readonly collapse = new EventFilter();
 	/** Events that were received from the worker but haven't been shown yet. */
 	private buffered: SeenEvent[] = [];
+	/** The script's beats that haven't ended yet. */
+	private beats: RecordedBeat[] = [];
 	/**
 	 * The script that is playing. `number` is the count of button presses so far, `known` is the virtual time simulated
 	 * so far, and `least` is its earliest possible end.
@@ -140,9 +149,10 @@ export class FigurePlayback {
 			while (!this.isClosed()) {
 				const batch = await callFigures('resume', id);
 				if (!batch || this.isClosed()) continue;
-				const { events, now, ending } = batch;
+				const { events, beats, now, ending } = batch;
 				this.buffered = this.buffered.concat(events);
 				if (this.script?.number !== presses.length) this.open(presses, now);
+				this.beats.push(...beats.filter(({ beat }) => beat.topic !== 'request' || isDrawn(beat.journey)));
 				const script = Object.assign(this.script!, { known: now }, ending && { ending });
 				this.speed = figure.speed ?? speedFor(Math.max(script.least, now) - script.from);
 				this.show();
@@ -164,6 +174,7 @@ export class FigurePlayback {
 		this.now = from;
 		this.hasEnded = false;
 		this.running = '';
+		this.dropBeats();
 		if (!this.isSkipped()) this.listener.frame(this.collapse.thin(this.buffered.splice(0)), from);
 	}
 
@@ -176,29 +187,55 @@ export class FigurePlayback {
 		const { script } = this;
 		if (script?.number !== this.presses.length || this.hasEnded || this.isClosed()) return;
 		if (this.isSkipped()) {
+			this.dropBeats();
 			if (script.ending) this.goTo(script.known);
 			return;
 		}
 		if (this.state === 'paused') return;
 		const started = performance.now();
-		this.timer ??= setTimeout(() => {
-			this.timer = undefined;
-			const ms = Math.min(MAX_LAG_MS, performance.now() - started) * this.speed;
-			// Schedule the next frame before rendering this one, so that rendering time counts as elapsed time.
-			this.show();
-			if (this.state === 'playing' && !this.hasEnded && !this.isSkipped()) this.goTo(this.now + ms);
-		}, FRAME_MS);
+		this.timer ??= setTimeout(
+			() => {
+				this.timer = undefined;
+				const ms = Math.min(MAX_LAG_MS, performance.now() - started);
+				// Schedule the next frame before rendering this one, so that rendering time counts as elapsed time.
+				this.show();
+				if (this.state === 'playing' && !this.hasEnded && !this.isSkipped()) this.advance(ms);
+			},
+			this.slowMotion ? BEAT_FRAME_MS : FRAME_MS
+		);
 	}
 
-	private goTo(time: number): void {
+	private dropBeats(): void {
+		this.beats = [];
+		this.slowMotion = undefined;
+	}
+
+	/** Plays `ms` of real time: of the current beat, or else up to the next one. */
+	private advance(ms: number): void {
+		const held = this.slowMotion;
+		if (held) {
+			const share = held.share + ms / held.beat.ms;
+			this.slowMotion = share < 1 ? { ...held, share } : undefined;
+			if (this.slowMotion) return this.listener.frame([], Math.floor(this.now));
+			this.beats.shift();
+		}
+		const [next] = this.beats;
+		const time = this.now + ms * this.speed;
+		if (!next || next.at.t > time) return this.goTo(time);
+		this.slowMotion = { beat: next.beat, share: 0 };
+		this.goTo(next.at.t, next.at.seq);
+	}
+
+	private goTo(time: number, lastSeq = Infinity): void {
 		const { known, ending } = this.script!;
 		this.now = Math.min(known, time);
-		const events = this.buffered.splice(0, this.buffered.findLastIndex(({ t }) => t <= this.now) + 1);
+		const last = this.buffered.findLastIndex(({ t, seq }) => t <= this.now && seq <= lastSeq);
+		const events = this.buffered.splice(0, last + 1);
 		for (const event of events) {
 			if (event.type === 'command') this.running = event.line;
 			else if (event.type === 'fault') this.running = event.text;
 		}
-		const isEnd = ending !== undefined && this.now === known;
+		const isEnd = ending !== undefined && this.now === known && !this.slowMotion;
 		this.hasEnded = isEnd;
 		const isFast = this.speed >= FILTER_SPEED || this.isSkipped();
 		this.listener.frame(isFast ? this.collapse.thin(events) : this.collapse.passAll(events), Math.floor(this.now));

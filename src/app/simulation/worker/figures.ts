@@ -10,6 +10,7 @@ import { WorldMachines } from '../../../core/lesson/run/world-machines.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
+import { BeatFinder, topicsOf, type RecordedBeat } from './beat-finder.ts';
 import { EventFilter } from './event-filter.ts';
 import { loadModule, loadModules, modulesOf } from './lazy.ts';
 import type { HashedRecording } from './protocol.ts';
@@ -37,6 +38,8 @@ export interface FigureResult {
 export interface EventBatch {
 	/** In the first batch, these are the events from before the script started. */
 	events: SeenEvent[];
+	/** The beats of slow motion among the script's events. */
+	beats: RecordedBeat[];
 	now: number;
 	ending?: FigureResult;
 }
@@ -44,6 +47,8 @@ export interface EventBatch {
 interface RunState {
 	run: FigureRun;
 	events: SeenEvent[];
+	/** Undefined while the setup runs. */
+	finder?: BeatFinder;
 	/** The setup that must run before `act`. Removed once it has finished. */
 	lead?: Play;
 	act?: Play;
@@ -101,7 +106,11 @@ export class Figures {
 		const run = cached?.run ?? new FigureRun(figure, setting, await worldOf(figureRecording(figure, setting)));
 		const { trace } = run.world.sim;
 		const state: RunState = cached ?? { run, events: [...trace.retained, ...timersOf(run.world)] };
-		if (!cached) trace.listen((event) => void state.events.push(event));
+		if (!cached)
+			trace.listen((event) => {
+				state.events.push(event);
+				state.finder?.add(event, run.world.view);
+			});
 		const button = presses.at(-1);
 		state.lead = (function* () {
 			if (cached) return;
@@ -124,13 +133,15 @@ export class Figures {
 		delete state.lead;
 		const events = state.events.splice(0);
 		const { now } = run.world.sim;
-		if (lead) return { events: new EventFilter().thin(events), now };
-		if (!isOver) return { events, now };
+		if (lead) state.finder = new BeatFinder(topicsOf(run.figure.view));
+		const beats = state.finder!.beats.splice(0);
+		if (lead) return { events: new EventFilter().thin(events), beats, now };
+		if (!isOver) return { events, beats, now };
 		delete state.act;
 		this.drop(id);
 		if (run.figure.controls.some(({ kind }) => kind === 'button')) this.runs.set(id, state);
 		for (const [old] of [...this.runs].filter(([, one]) => !one.act).slice(0, -MAX_CACHED_WORLDS)) this.drop(old);
-		return { events, now, ending: resultOf(run) };
+		return { events, beats, now, ending: resultOf(run) };
 	}
 
 	drop(id: number): void {

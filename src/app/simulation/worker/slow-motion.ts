@@ -91,7 +91,7 @@ export class SlowMotion implements WorldListener {
 	 * Runs one step of the simulation, and sets `beat` if time is to stand still after it. The listener only hears of the step
 	 * afterwards, because curl prints its answer before its request is reported.
 	 */
-	step(sim: Sim, view: ClusterView): boolean {
+	step(sim: Pick<Sim, 'step'>, view: ClusterView): boolean {
 		this.view = view;
 		this.kept = [];
 		try {

@@ -4,6 +4,8 @@ import { list } from './phrases.ts';
 
 /** What the explanation line says while slow motion holds time. */
 export const slowMotion = {
+	/** Shown in films and figures, which have no line. */
+	tag: 'Slow motion',
 	skips: ' · any key skips it',
 	beat(scene: Scene): string {
 		if (scene.is === 'trip')

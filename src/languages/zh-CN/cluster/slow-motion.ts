@@ -2,6 +2,7 @@ import { summarizeRequest } from '../../../core/view/requests/request-summary.ts
 import type { slowMotion as english } from '../../en/cluster/slow-motion.ts';
 
 export const slowMotion: typeof english = {
+	tag: '慢动作',
 	skips: ' · 按任意键跳过',
 	beat(scene) {
 		if (scene.is === 'trip')

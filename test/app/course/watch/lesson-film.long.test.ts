@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { beforeAll, expect, it } from 'vitest';
 import type { Film, Shot } from '../../../../src/app/cluster/film/film.ts';
 import { loadFilm } from '../../../../src/app/cluster/film/load-film.ts';
@@ -5,6 +6,7 @@ import { Reel } from '../../../../src/app/cluster/film/reel.ts';
 import { FILM_MS } from '../../../../src/app/course/watch/edit-list.ts';
 import { lessonFilm } from '../../../../src/app/course/watch/lesson-film.ts';
 import { isCardOf } from '../../../../src/app/course/watch/questions.ts';
+import { BUDGET_MS } from '../../../../src/app/simulation/worker/slow-motion.ts';
 import type { Take } from '../../../../src/core/lesson/film/footage.ts';
 import { isOptional } from '../../../../src/core/lesson/guide/learner-actions.ts';
 import { predictionsOf, type Lesson, type Step } from '../../../../src/core/lesson/lesson-types.ts';
@@ -64,7 +66,11 @@ it.each(ids)('the film of %s is short and lively, runs forwards, and shows what 
 				`${film.shots.length} shots, ${named.flat().length} names`
 		);
 		expect.soft(missing).toEqual([]);
-		expect.soft(reel.ms).toBeLessThanOrEqual(isWritten ? MAX_WRITTEN_MS : FILM_MS.most);
+		// Slow motion has a budget of its own, as it does in the lesson.
+		const beats = film.shots.flatMap(({ picture }) => ('story' in picture ? [] : (picture.beats ?? [])));
+		const slowMs = isWritten ? beats.reduce((sum, { beat }) => sum + beat.ms, 0) : 0;
+		expect.soft(slowMs).toBeLessThanOrEqual(BUDGET_MS.lesson);
+		expect.soft(reel.ms - slowMs).toBeLessThanOrEqual(isWritten ? MAX_WRITTEN_MS : FILM_MS.most);
 		expect.soft(still).toBeLessThanOrEqual(15_000);
 		for (const [i, { picture, command, caption, diagram }] of film.shots.entries()) {
 			if (command?.isTyped) expect(reel.sceneAt(reel.starts[i]!).pending?.what, caption).toBe('caption');
@@ -136,6 +142,34 @@ it('a caption says that the data was found once the picture shows it', () => {
 	expect(caption.slice(0, leadLength)).toBe('`shop_db` gets a new task again.');
 	expect(at(reel.endOf(shot - 1))).toEqual([{ unit: 'posts', count: 1 }, undefined]);
 	expect(at(reel.starts[shot]! + 3000)).toEqual([{ unit: 'posts', count: 1 }, 'result']);
+});
+
+it("a request's output and caption wait until it has come back, also after a jump back", () => {
+	const reel = new Reel(filmOf(lessonOf('swarm-mesh')));
+	const shot = reel.film.shots.findIndex(({ caption }) => caption.startsWith('The database answers'));
+	const at = (position: number): string => {
+		const { cluster, beat, command, pending } = reel.sceneAt(position);
+		const counted = cluster.journeys.recent.map(({ count }) => count).join();
+		return `${beat?.is} [${counted}] [${command!.lines.join()}] ${pending?.what}`;
+	};
+	const positions = range(reel.starts[shot]!, reel.endOf(shot), 100);
+	const forwards = positions.map(at);
+	expect([...new Set(forwards)]).toEqual([
+		'undefined [] [] caption',
+		'trip [0] [] caption',
+		'undefined [1] [PONG] undefined'
+	]);
+	expect(positions.toReversed().map(at)).toEqual(forwards.toReversed());
+});
+
+it('a story only tells a result once its message has arrived', () => {
+	const reel = new Reel(filmOf(lessonOf('deep-dive-managers')));
+	const shot = reel.film.shots.findIndex(({ caption }) => caption.includes('voted for mgr2'));
+	const [early, late] = [reel.starts[shot]! + 500, reel.endOf(shot)].map((position) => reel.sceneAt(position));
+	expect([early!.caption, late!.caption]).toEqual(
+		reel.film.shots.slice(shot - 1, shot + 1).map(({ caption }) => caption)
+	);
+	expect([early!, late!].map((scene) => /3 votes/.test(screenText(scene, 'en')))).toEqual([false, true]);
 });
 
 it("a challenge's film shows its cards, but not its solution", () => {

@@ -98,6 +98,35 @@ it("sends the followers' timers, although the figure stops the leader before its
 	expect(followers.map(({ timerFrom, timerMs }) => timerFrom + timerMs - batch.now > 8000)).toEqual([true, true]);
 });
 
+it('holds time while the votes travel, and only then has a leader', async () => {
+	const figure = parseFigure(
+		'caption: Election.\nview: raft\ncluster: { managers: 3, workers: 0 }\nplay: "# fault power off mgr1\\n# wait 21s"\nresult: Done',
+		'e'
+	);
+	const [view, seen] = [new ClusterView(), new Set<string>()];
+	const playback: FigurePlayback = new FigurePlayback(
+		figure,
+		{},
+		{
+			frame(events) {
+				for (const event of events) view.apply(event);
+				const roles = ['mgr2', 'mgr3'].map((name) => view.rafts.get(name)!.role);
+				seen.add(`${playback.slowMotion?.beat.is ?? 'running'}: ${roles.sort().join()}`);
+			},
+			end: () => void seen.add('end'),
+			fail: (message) => void seen.add(message)
+		}
+	);
+	await vi.advanceTimersByTimeAsync(20_000);
+	expect([...seen]).toEqual([
+		'running: follower,follower',
+		...['timeout', 'ask', 'answer'].map((beat) => `${beat}: candidate,follower`),
+		'running: follower,leader',
+		'end'
+	]);
+	expect(vi.getTimerCount()).toBe(0);
+});
+
 it('gives the same result when a button is pressed early', async () => {
 	const watched = watch();
 	await vi.advanceTimersByTimeAsync(1000);

@@ -10,6 +10,7 @@
 	import { serviceStyle } from '../glyphs/service-style.ts';
 	import { isStrip, type DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
+	import { TravelClock } from '../frame/travel-clock.svelte.ts';
 	import Labels from '../glyphs/Labels.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import { machineOwner, type Control } from '../play/controls.ts';
@@ -21,6 +22,7 @@
 	import SmallTasks from '../rows/SmallTasks.svelte';
 	import type { PlacedStop } from './columns.ts';
 	import { ingressLayout } from './ingress-layout.ts';
+	import { beforeArrival } from './ingress-still.ts';
 	import IngressChoice from './IngressChoice.svelte';
 	import IngressGate from './IngressGate.svelte';
 	import IngressRequest from './IngressRequest.svelte';
@@ -42,6 +44,9 @@
 	const uid = $props.id();
 	// svelte-ignore state_referenced_locally
 	const space = new RowSpace(size, () => (still?.frames ?? [view]).map(({ replicas }) => replicas));
+	const clock = new TravelClock(() => ({ live, still }), space.motion);
+	let made = $derived(clock.share < 1 ? clock.travel?.made : undefined);
+	let shown = $derived(still && made !== undefined ? beforeArrival(still) : still);
 	let texts = $derived(CLUSTER_TEXTS[language]);
 	let moves = $derived(space.moves(speed));
 	/** The strip above a phone's lesson has no room for the drop-down. The enlarged diagram has it. */
@@ -67,7 +72,7 @@
 	);
 	let age = $derived(endedAt === undefined || still ? undefined : ageOf(now - endedAt, language));
 	let layout = $derived(
-		ingressLayout(view, { ...space.box, texts, still, age, reserved, canSend: play?.offers('request') ?? false })
+		ingressLayout(view, { ...space.box, texts, still: shown, age, reserved, canSend: play?.offers('request') ?? false })
 	);
 	let { flight } = $derived(layout.view);
 	let stops = $derived(Map.groupBy(layout.stops, ({ stop }) => rowOf(layout.frame, stop.machine)?.key ?? ''));
@@ -109,7 +114,7 @@
 	{#each stops.get(key) ?? [] as place (place.stop.key)}<IngressStop
 			{place}
 			{flight}
-			isUnderWay={live?.beat?.topic === 'request'}
+			isUnderWay={live?.beat?.topic === 'request' || (made !== undefined && !clock.travel?.isResult)}
 			{texts}
 			patterns={uid}
 		/>{/each}
@@ -175,7 +180,9 @@
 						hops={layout.hops}
 						beat={live?.beat?.topic === 'request' ? live.beat : undefined}
 						moment={still?.moments[still.index]}
-						moves={moves && (playing || still !== undefined)}
+						{made}
+						share={clock.share}
+						moves={moves && playing}
 					/>{/if}
 				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
 				{#if turn}<NextTurn {...turn} {layout} wordings={[texts.ingress.nextConnection, texts.play.next]} />{/if}

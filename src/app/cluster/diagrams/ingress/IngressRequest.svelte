@@ -1,9 +1,9 @@
 <!--
-	@component Draws a request's path, and animates a dot along it and back. In a story, the dot only makes the moment's own
-	part of the way. In slow motion, the path grows behind the request.
+	@component Draws a request's path, which grows behind the request while it travels. In a story, it only makes the
+	moment's own part of the way.
 -->
 <script lang="ts">
-	import { easeLinear, easeSinInOut } from 'd3';
+	import { easeLinear } from 'd3';
 	import { untrack } from 'svelte';
 	import type { IngressRequest } from '../../../../core/view/ingress/ingress.ts';
 	import { pathOf } from '../../../../core/view/ingress/port-requests.ts';
@@ -19,58 +19,43 @@
 		hops: readonly PlacedHop[];
 		moment: Moment | undefined;
 		moves: boolean;
-		beat?: TripBeat | undefined;
+		beat: TripBeat | undefined;
+		/** While the request travels in a story, the number of hops that it has already made. */
+		made: number | undefined;
+		/** How much of the beat or of the moment's way has passed, from 0 to 1. */
+		share: number;
 	}
 
-	let { flight, hops, moment, moves, beat }: Props = $props();
-	let root: SVGGElement;
-	let dot = $state.raw<{ x: number; y: number; isReply: boolean } | undefined>();
-	let stop: (() => void) | undefined;
+	let { flight, hops, moment, moves, beat, made, share }: Props = $props();
 	let stressed = $derived(moment?.hop?.standsOut ? moment.hop.index : undefined);
-	let key = $derived(`${flight.key} ${moment && (moment.hop ? stressed : 'answer')}`);
-	let endedAt = $derived(flight.t);
 	let trip = $derived(beat?.journey.seq === flight.event.seq ? beat : undefined);
-	/** The sequence number of the last request that has travelled in slow motion, and so needs no dot afterwards. */
-	let travelled = $state<number>();
-	$effect(() => void (trip && (travelled = trip.journey.seq)));
-	let mayMove = $derived(moves && !trip && travelled !== flight.event.seq);
+	let paths = $derived(hops.map(({ d }) => d));
+	let returns = $derived(
+		moment?.hop ? [] : (trip ? pathOf(trip.journey) : flight.path).map(({ isAnswered }) => isAnswered)
+	);
+
+	// Time isn't held for visitors, or for a request that hangs, so they move along a path that's already there.
+	let flows = $derived(moves && !moment && !flight.isPast && (flight.by === 'visitor' || flight.isWaiting));
+	let { key, t: endedAt } = $derived(flight);
+	let flowed = $state<number>();
+	let stop: (() => void) | undefined;
 
 	function rest(): void {
 		stop?.();
-		stop = dot = undefined;
-	}
-
-	function travel(): void {
-		const paths = [...root.querySelectorAll<SVGPathElement>('.there')];
-		const isNew = (i: number): boolean => !moment || i === stressed || (!moment.hop && hops[i]!.hasFailed);
-		const there = paths.filter((_, i) => isNew(i));
-		const legs = [...there, ...paths.filter((_, i) => hops[i]!.isAnswered).reverse()];
-		if (legs.length === 0) return;
-		stop = tween({
-			ms: legs.length * TIMES.hop,
-			ease: easeLinear,
-			step(t) {
-				const i = Math.floor(t * legs.length);
-				const leg = legs[i];
-				if (!leg?.isConnected) return;
-				const isReply = i >= there.length;
-				const share = easeSinInOut(t * legs.length - i);
-				const { x, y } = leg.getPointAtLength(leg.getTotalLength() * (isReply ? 1 - share : share));
-				dot = { x, y, isReply };
-			},
-			onend: rest
-		});
+		stop = flowed = undefined;
 	}
 
 	$effect(() => {
-		void [key, mayMove];
+		void [key, flows];
 		return rest;
 	});
 
-	// Animate a repeated request only if the previous animation has finished.
+	// A repeated request only sets out once the previous one is back.
 	$effect(() => {
 		void [key, endedAt];
-		if (mayMove && !stop) untrack(() => flight.isPast || travel());
+		if (!flows || stop) return;
+		const legs = untrack(() => paths.length + returns.filter(Boolean).length);
+		stop = tween({ ms: legs * TIMES.hop, ease: easeLinear, step: (part) => (flowed = part), onend: rest });
 	});
 </script>
 
@@ -81,22 +66,12 @@
 			past: flight.isPast,
 			failed: hops.some(({ hasFailed }) => hasFailed),
 			waiting: flight.isWaiting,
+			undecided: moment?.hop !== undefined || made !== undefined,
 			exposed: flight.isExposed
 		}
 	]}
-	bind:this={root}
 >
-	{#if trip}
-		{#key trip.id}
-			<Traveller
-				paths={hops.map(({ d }) => d)}
-				returns={pathOf(trip.journey).map(({ isAnswered }) => isAnswered)}
-				ms={trip.ms}
-				sign={String(trip.nth)}
-			/>
-		{/key}
-	{/if}
-	{#each trip ? [] : hops as { d, end, endsAt, hasFailed, hasWall }, i (i)}
+	{#each hops.slice(0, trip ? 0 : made) as { d, end, endsAt, hasFailed, hasWall }, i (i)}
 		{#if flight.isKept}<path class="pipe" {d} />{/if}
 		<path class={['there', { stressed: i === stressed }]} {d} data-hop={i + 1} />
 		<g transform={translate(end)}>
@@ -109,7 +84,11 @@
 			{/if}
 		</g>
 	{/each}
-	{#if dot}<circle class={['dot', { reply: dot.isReply }]} cx={dot.x} cy={dot.y} r="5" />{/if}
+	{#if trip || made !== undefined}
+		<Traveller {paths} {returns} made={made ?? 0} {share} sign={String(trip?.nth ?? 1)} />
+	{:else if flowed !== undefined}
+		<Traveller {paths} {returns} share={flowed} sign={flight.by === 'visitor' ? '' : '?'} />
+	{/if}
 </g>
 
 <style>
@@ -122,6 +101,7 @@
 	}
 
 	.waiting,
+	.undecided,
 	.exposed {
 		color: var(--ink);
 	}
@@ -168,15 +148,5 @@
 		stroke: var(--panel);
 		stroke-width: 1.8;
 		stroke-linecap: round;
-	}
-
-	.dot {
-		fill: currentcolor;
-		stroke: currentcolor;
-		stroke-width: 2;
-	}
-
-	.reply {
-		fill: var(--panel);
 	}
 </style>

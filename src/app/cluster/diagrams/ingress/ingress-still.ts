@@ -24,6 +24,12 @@ export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts:
 	return { ...view, stages, traffic: [], burst: undefined, requests: 1 };
 }
 
+/** Returns a still as it is while its request travels, when nothing is known about the outcome. */
+export function beforeArrival(still: StillOf<IngressViewModel>): StillOf<IngressViewModel> {
+	const { moments, index } = still;
+	return { ...still, moments: moments.with(index, { hop: { index: Infinity, standsOut: false }, ...moments[index]! }) };
+}
+
 /** Returns the part of a story's layout that is known in `moment`, with everything dimmed that it isn't about. */
 export function momentLayout(layout: IngressLayout, { hop, tag, machines = [] }: Moment): IngressLayout {
 	/** The last stage that the request has reached, and the one in which the routing mesh is choosing a task. */

@@ -1,31 +1,36 @@
-<!--
-	@component Draws one exchange between managers. It really takes a few milliseconds. So it's only drawn as far as slow
-	motion has got, or else its columns appear one after the other.
--->
+<!-- @component Draws one exchange between managers, as far as its messages have travelled. -->
 <script lang="ts">
 	import { fromAction } from 'svelte/attachments';
+	import type { Stage } from '../../../../core/view/moments/travel.ts';
 	import type { RaftBeat } from '../../../../core/view/slow-motion.ts';
 	import Labels from '../glyphs/Labels.svelte';
 	import Traveller from '../glyphs/Traveller.svelte';
 	import { straight } from '../layout/paths.ts';
-	import { appear, draw, TIMES, translate } from '../motion.ts';
-	import { atBeat } from './exchange-beat.ts';
+	import { appear, translate } from '../motion.ts';
+	import { atBeat, atStage } from './exchange-beat.ts';
 	import type { PlacedExchange, Way } from './exchange-layout.ts';
 
 	interface Props {
 		exchange: PlacedExchange;
 		moves: boolean;
-		/** The real ms between one column and the next. */
-		pace: number;
-		beat?: RaftBeat | undefined;
+		beat: RaftBeat | undefined;
+		/** In a story, the stages that travel before the moment is complete. */
+		stages: readonly Stage[];
+		/** How much of the beat or of the stages has passed, from 0 to 1. */
+		share: number;
 	}
 
-	let { exchange, moves, pace, beat }: Props = $props();
-	let { ways, bubbles, travelling } = $derived(beat ? atBeat(exchange, beat) : { ...exchange, travelling: [] });
-	/** The ways that a message has travelled along. They're already drawn when it arrives. */
-	const travelled = new Set<string>();
-	$effect(() => travelling.forEach(({ key }) => travelled.add(key)));
-	const SIGNS = { plain: '?', lost: '?', yes: '✓', no: '✗' };
+	let { exchange, moves, beat, stages, share }: Props = $props();
+	let stage = $derived(stages[Math.floor(share * stages.length)]);
+	let { ways, bubbles, travelling } = $derived(
+		beat ? atBeat(exchange, beat) : stage ? atStage(exchange, stage) : { ...exchange, travelling: [] }
+	);
+
+	function signOf({ message: { look, to } }: Way): string {
+		if (look === 'yes' || look === 'no') return look === 'yes' ? '✓' : '✗';
+		if (to.column === 1) return '$';
+		return exchange.script.key.startsWith('change') && to.column === 2 ? '+' : '?';
+	}
 
 	function headingOf({ points }: Way): number {
 		const [from, to] = points.slice(-2);
@@ -36,40 +41,27 @@
 <g class="exchange" aria-hidden="true">
 	{#each ways as way (way.key)}
 		{const { look, to, from } = $derived(way.message)}
-		{const delay = $derived(Math.max(0, to.column - 1) * pace)}
-		{const isNew = $derived(moves && !travelled.has(way.key))}
 		<g class={look} data-message="{from.machine} {to.machine} {look}">
-			{#if look === 'lost'}
-				<path class="way" d={straight(way.points)} {@attach fromAction(appear, () => ({ moves: isNew, delay }))} />
-			{:else}
-				<path
-					class="way"
-					d={straight(way.points)}
-					pathLength="1"
-					{@attach fromAction(draw, () => ({ moves: isNew, delay }))}
-				/>
-			{/if}
-			<g {@attach fromAction(appear, () => ({ moves: isNew, delay: delay + TIMES.hop / 2 }))}>
-				<path
-					class="end"
-					transform="{translate(way.points.at(-1)!)} rotate({headingOf(way)})"
-					d={look === 'lost' ? 'M-4-4l8 8m0-8-8 8' : 'M0 0l-6.5-3.8v7.6z'}
-				/>
-			</g>
+			<path class="way" d={straight(way.points)} />
+			<path
+				class="end"
+				transform="{translate(way.points.at(-1)!)} rotate({headingOf(way)})"
+				d={look === 'lost' ? 'M-4-4l8 8m0-8-8 8' : 'M0 0l-6.5-3.8v7.6z'}
+			/>
 		</g>
 	{/each}
-	{#each bubbles as { key, look, column, label, x, y, width, height } (key)}
-		<g class={look} data-bubble={key} {@attach fromAction(appear, () => ({ moves, delay: column * pace }))}>
+	{#each bubbles as { key, look, label, x, y, width, height } (key)}
+		<g class={look} data-bubble={key} {@attach fromAction(appear, () => ({ moves }))}>
 			<rect {x} {y} {width} {height} rx={height / 2} />
 			<Labels labels={[label]} />
 		</g>
 	{/each}
-	{#each travelling as { key, points, message: { look } } (key)}
-		<g class={look === 'lost' ? 'plain' : look}>
+	{#each travelling as way (way.key)}
+		<g class={way.message.look === 'lost' ? 'plain' : way.message.look}>
 			<Traveller
-				paths={[straight(points)!]}
-				ms={beat?.ms ?? 0}
-				sign={beat?.topic === 'change' && beat.is === 'ask' ? '+' : SIGNS[look]}
+				paths={[straight(way.points)!]}
+				share={beat ? share : (share * stages.length) % 1}
+				sign={signOf(way)}
 			/>
 		</g>
 	{/each}

@@ -7,6 +7,7 @@
 	import { raftSentence } from '../../../../languages/narration/text-alternative.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
+	import { TravelClock } from '../frame/travel-clock.svelte.ts';
 	import Labels from '../glyphs/Labels.svelte';
 	import type { FrameRow } from '../rows/frame.ts';
 	import { subtitlesOf, type Subtitle } from '../rows/row-head.ts';
@@ -33,11 +34,6 @@
 		onlog?: (to: number | undefined) => void;
 	}
 
-	/** An exchange is played if it's younger than this many virtual ms, also if the view has only just opened for it. */
-	const FRESH_MS = 2000;
-	/** The real ms between two columns of an exchange that's acted out, as in a film. */
-	const PACE_MS = 450;
-
 	let {
 		view,
 		now,
@@ -58,6 +54,7 @@
 	}: Props = $props();
 	// svelte-ignore state_referenced_locally
 	const space = new RowSpace(size, () => (still?.frames ?? [view]).map(({ replicas }) => replicas));
+	const clock = new TravelClock(() => ({ live, still }), space.motion);
 	let texts = $derived(CLUSTER_TEXTS[language]);
 	let t = $derived(texts.raft);
 	let moment = $derived(still?.moments[still.index]);
@@ -141,11 +138,11 @@
 			/>{/each}
 		<Timers timers={layout.timers} now={barNow} moves={moves && playing && !still} />
 		{#each layout.exchanges as exchange (exchange.script.key)}
-			{const isFresh = $derived(playing && now - (exchange.script.at ?? -Infinity) < FRESH_MS)}
 			<Exchange
 				{exchange}
-				moves={still ? moves : isFresh && space.motion.canAnimate(speed)}
-				pace={still || live ? 0 : PACE_MS}
+				{moves}
+				stages={clock.travel?.stages ?? []}
+				share={clock.share}
 				beat={beat?.topic !== 'request' && beat?.machine === exchange.script.machine ? beat : undefined}
 			/>
 		{/each}

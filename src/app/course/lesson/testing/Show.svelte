@@ -6,6 +6,7 @@
 	import { providePlay } from '../../../cluster/diagrams/play/play.ts';
 	import type { Player } from '../../../cluster/film/player.svelte.ts';
 	import SceneDiagram from '../../../cluster/film/SceneDiagram.svelte';
+	import SlowMotionTag from '../../../cluster/film/SlowMotionTag.svelte';
 	import { VIEWPOINTS } from '../../../cluster/views/lazy.ts';
 	import { useSettings } from '../../../settings/settings.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -40,7 +41,7 @@
 		return isCauseHidden ? { ...whole, cluster: VIEWPOINTS.loaded!.incidentView(whole.cluster) } : whole;
 	});
 	/** A caption describes its shot's end, so the one before stays while time is running. */
-	let told = $derived(scene.speed > 0 ? index - 1 : index);
+	let told = $derived(scene.speed > 0 || scene.beat ? index - 1 : index);
 	let isAtVerdict = $derived(film.shots[told + 1]?.chapter !== shot.chapter && trial.verdict !== 'tried');
 	let isAtFailure = $derived(isAtVerdict && trial.verdict === 'failed');
 	let seconds = $derived(Math.max(0, Math.floor((scene.now - trial.from) / 1000)));
@@ -79,6 +80,7 @@
 			asText={settings.asText}
 			size={undefined}
 		/>
+		{#if scene.beat}<SlowMotionTag language={settings.language} />{/if}
 	</div>
 	<div class={['line', { failed: isAtFailure }]}>
 		<span class="time">{t.elapsed(seconds)}</span>

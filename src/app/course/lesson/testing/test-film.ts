@@ -3,9 +3,11 @@ import { deedText, outcomeText, resultText } from '../../../../common/trial-text
 import { isWorthWatching } from '../../../../core/lesson/report/spans.ts';
 import type { TestTrial, TrialTexts } from '../../../../core/lesson/report/trial.ts';
 import type { Film, Shot } from '../../../cluster/film/film.ts';
+import { beatsIn, withBeats } from '../../../cluster/film/slow-runs.ts';
+import type { RecordedBeat } from '../../../simulation/worker/beat-finder.ts';
 import type { TestFootage } from '../../../simulation/worker/test-record.ts';
 
-/** The film's length, in real ms. */
+/** The film's length without slow motion, in real ms. */
 const FILM_MS = 10_000;
 /** The virtual ms after a deed by which the picture shows it, and after a moment by which its consequences do. */
 const EFFECT_MS = 400;
@@ -37,23 +39,39 @@ export function testFilm(
 ): Film {
 	const weightOf = (trial: TestTrial): number => (!isWorthWatching(trial) ? 0 : trial.verdict === 'failed' ? 2 : 1);
 	const total = trials.reduce((sum, trial) => sum + weightOf(trial), 0);
+	const hasRaft = trials.some(({ diagram }) => diagram === 'raft');
+	const elections = hasRaft
+		? beatsIn(footage.events, footage.start).filter(({ beat }) => beat.topic === 'election')
+		: [];
 	const shots = trials.flatMap((trial, chapter) => {
 		// A failure with nothing to see still needs its moment.
 		const weight = weightOf(trial) || (trial.verdict === 'failed' ? 0.5 : 0);
-		return weight > 0 ? shotsOf(trial, chapter, (FILM_MS * weight) / total, words) : [];
+		return weight > 0 ? shotsOf(trial, chapter, (FILM_MS * weight) / total, elections, words) : [];
 	});
 	const chapters = trials.map((trial, index) => ({ id: String(index), title: deedText(trial, words.trials) }));
 	return { title: '', machines, ...footage, stories: [], chapters, shots };
 }
 
-function shotsOf(trial: TestTrial, chapter: number, ms: number, words: FilmWords): Shot[] {
-	const stops = stopsOf(trial, trial.verdict === 'failed' || ms >= DETAILED_MS, words);
+function shotsOf(
+	trial: TestTrial,
+	chapter: number,
+	ms: number,
+	elections: readonly RecordedBeat[],
+	words: FilmWords
+): Shot[] {
+	const isDetailed = trial.verdict === 'failed' || ms >= DETAILED_MS;
+	const stops = stopsOf(trial, isDetailed, words);
+	const beats = isDetailed && trial.diagram === 'raft' ? elections.filter(({ at }) => at.seq < trial.lastSeq) : [];
 	const total = stops.reduce((sum, { weight }) => sum + weight, 0);
 	return stops.map(({ t, caption, weight }, index) => {
 		const length = Math.round((ms * weight) / total);
 		const [from, to] = [stops[index - 1]?.t ?? t, t].map((at) => ({ t: at, seq: trial.lastSeq }));
-		const picture = { from: from!, to: to!, ms: from!.t < t ? Math.round(length * RUNNING) : 0 };
-		return { chapter, ms: length, diagram: trial.diagram, picture, caption };
+		const run = { from: from!, to: to!, ms: from!.t < t ? Math.round(length * RUNNING) : 0 };
+		const picture = withBeats(
+			run,
+			beats.filter(({ at }) => at.t > from!.t && at.t <= t)
+		);
+		return { chapter, ms: length - run.ms + picture.ms, diagram: trial.diagram, picture, caption };
 	});
 }
 

@@ -39,6 +39,7 @@
 		cluster: session.facts.cluster,
 		now: session.now,
 		speed: 1,
+		share: 1,
 		still: undefined,
 		command: undefined,
 		skipped: undefined,
