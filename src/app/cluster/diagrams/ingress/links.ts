@@ -118,7 +118,8 @@ export function placeLinks(
 
 	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.4, 2]);
 	const others = wholePaths(traffic, stops, spans).flatMap(({ from, to, count, failures, isLost: lost, isEarlier }) => {
-		if (from.stop.isChosen && to.stop.isChosen) return [];
+		// A request that's still on its way doesn't cover the links of those before it.
+		if (from.stop.isChosen && to.stop.isChosen && !flight?.isWaiting) return [];
 		const shift = count > 0 && failures > 0 ? 4 : 0;
 		const answered = { hasFailed: false, isSilent: false, shift: -shift };
 		const failed = { hasFailed: true, lostAt: lost ? to.stop.machine : undefined, isSilent: true, shift };
