@@ -57,7 +57,7 @@
 			aria-live={isAnnounced ? 'polite' : 'off'}
 			aria-atomic="true"
 		>
-			{#if scene.skipped}<small>{scene.skipped}</small>{/if}
+			{#if scene.skipped}<small class={{ unsaid: scene.beat }}>{scene.skipped}</small>{/if}
 			<Coded text={scene.caption.slice(0, lead)} /><span class={{ unsaid: scene.pending }}>
 				<Coded text={scene.caption.slice(lead)} />
 			</span>

@@ -177,7 +177,9 @@ export function planColumns(
 			};
 			const forId = form.isLarge && stage.kind === 'tasks' && stops.length > 0 ? BOX.withId.width : 0;
 			const box = Math.max(forId, max(stops, widthOf) ?? 0);
-			const usual = canSend && stage.kind === 'client' ? CURL_WIDTH[form.isLarge ? 'large' : form.words] : 0;
+			// A client that's waiting has room for its status, so that the answer moves nothing.
+			const isExpected = canSend || stops.some(({ request }) => request?.isWaiting && request.by === 'command');
+			const usual = isExpected && stage.kind === 'client' ? CURL_WIDTH[form.isLarge ? 'large' : form.words] : 0;
 			const hidden = fullest[i]! - across * lines;
 			const more = hidden > 0 && form.naming !== 'cell' ? widthIn(`+${hidden}`, NOTE) + BOX.gap : 0;
 			const words = stops.flatMap(({ gate }) => (gate ? gateLines(gate, frame.rows[0]!, form, texts) : []));
