@@ -15,6 +15,8 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	await page.evaluate(() => window.swarmlab.fault('power off mgr1'));
 	const line = page.locator('#explanation');
 	const sentence = (): Promise<string | null> => line.locator('.sentence').textContent();
+	await expect.poll(() => page.locator('.focus [data-last-action]').textContent()).toContain('You cut the power');
+	expect(await line.textContent()).not.toContain('You cut the power');
 	// Half a minute after the election, the new leader marks mgr1 Down, which is another story.
 	await stepUntil(page, async () => /mgr[23] became leader/.test((await sentence())!));
 	const state = () => page.evaluate(async () => [await window.swarmlab.hash(), window.swarmlab.screen('mgr2')]);

@@ -110,12 +110,6 @@
 		return { parts, time: headline.is === 'event' ? headline.event.t : event.t, isOngoing };
 	});
 
-	$effect(() => {
-		const own = moments;
-		own.told = current?.parts[0] ?? '';
-		return () => (own.told = '');
-	});
-
 	let beat = $derived(session.playback.shownBeat);
 	let said = $derived.by((): Said | undefined => {
 		const { facts, selection } = session;
@@ -131,7 +125,8 @@
 			};
 		const { pinned, latest } = selection;
 		const chosen = pinned ?? (facts.pastView && latest?.t === facts.pastView.t ? latest : undefined);
-		return chosen ? { parts: withReason(chosen), time: chosen.t } : current;
+		if (chosen) return { parts: withReason(chosen), time: chosen.t };
+		return current && moments.namedAction.endsWith(current.parts[0]) ? undefined : current;
 	});
 	let problem = $derived(
 		why && whyTexts && problems[0]

@@ -11,8 +11,8 @@ import { subjectOfSession } from './session-subject.ts';
 
 /** Says what has just happened in a session, and steps through its moments. */
 export class Moments {
-	/** The news in the line's own words, without its reason. Empty on a page without a line. */
-	told = $state('');
+	/** What the picture says about the last action. The line doesn't repeat it. */
+	namedAction = $state('');
 	private teller: Storyteller | undefined;
 	private cached: { key: object; selected: unknown; latest: SeenEvent | undefined; news: News | undefined } | undefined;
 

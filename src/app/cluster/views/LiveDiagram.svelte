@@ -3,7 +3,7 @@
 	import { untrack } from 'svelte';
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
-	import { provideTold } from '../diagrams/rows/last-action.svelte.ts';
+	import { provideActionListener } from '../diagrams/rows/last-action.svelte.ts';
 	import { momentsOf } from '../explanation/moments.svelte.ts';
 	import { recentMoments } from '../explanation/recent-moments.ts';
 	import { isDiagnosisWithheld, subjectOfSession } from '../explanation/session-subject.ts';
@@ -57,7 +57,7 @@
 	let latestKey = $derived(latest.map(({ at, statement }) => `${at.seq} ${statement.is}`).join());
 	let recent = $derived(latestKey === '' ? undefined : untrack(() => latest));
 
-	provideTold(() => momentsOf(session).told);
+	provideActionListener((text) => (momentsOf(session).namedAction = text));
 
 	const watch: DiagramProps['watch'] = (watcher) => session.facts.watch(watcher);
 

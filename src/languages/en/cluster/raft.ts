@@ -165,8 +165,8 @@ export const raft = {
 		} satisfies Record<Answer, string[]> as Record<Answer, string[]>,
 		follows: (leader: string): string[] => [`Yes, and follows ${leader}`, 'Follows', 'Yes'],
 		counting: (votes: number, needed: number): string[] => [
-			`${count(votes, 'vote')}, needs ${needed}`,
-			`${votes} of ${needed} votes`,
+			`${votes === 1 ? 'Own vote' : count(votes, 'vote')}, needs ${needed}`,
+			votes === 1 ? `Own vote: 1/${needed}` : `${votes} of ${needed} votes`,
 			`${votes}/${needed}`
 		],
 		majority: (votes: number): string[] => [`${votes} votes with its own: enough`, `${votes} votes: enough`, 'Enough'],

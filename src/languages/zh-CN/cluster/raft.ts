@@ -130,7 +130,11 @@ export const raft: ClusterTexts['raft'] = {
 			no: ['拒绝']
 		},
 		follows: (leader) => [`同意，跟随 ${leader}`, '跟随', '跟随'],
-		counting: (votes, needed) => [`已得 ${votes} 票，需要 ${needed} 票`, `${votes} 票，还不够`, `${votes} 票`],
+		counting: (votes, needed) => [
+			`${votes === 1 ? '自己' : '已得'} ${votes} 票，需要 ${needed} 票`,
+			`${votes} 票，还不够`,
+			`${votes} 票`
+		],
 		majority: (votes) => [`加上自己共 ${votes} 票，过半数`, `${votes} 票，过半数`, '过半'],
 		won: (votes) => [votes > 1 ? `加上自己共 ${votes} 票，当选` : '1 票，当选', `${votes} 票，当选`, '当选'],
 		failed: (votes, needed) => [`只有 ${votes} 票，需要 ${needed} 票`, `${votes} 票，不够`, '不够'],

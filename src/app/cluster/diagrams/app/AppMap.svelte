@@ -15,10 +15,9 @@
 	import Drawing from '../frame/Drawing.svelte';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import { MotionState } from '../frame/motion-state.svelte.ts';
-	import Labels from '../glyphs/Labels.svelte';
 	import { translate } from '../motion.ts';
-	import { actionLabel } from '../rows/frame.ts';
 	import { useLastAction } from '../rows/last-action.svelte.ts';
+	import LastAction from '../rows/LastAction.svelte';
 	import AppCard from './AppCard.svelte';
 	import AppDots from './AppDots.svelte';
 	import AppLine from './AppLine.svelte';
@@ -99,9 +98,7 @@
 		{onfocus}
 		{onmenu}
 	>
-		<g aria-hidden="true" data-last-action>
-			<Labels labels={actionLabel({ action: actionLine }, action?.wordings ?? [])} />
-		</g>
+		<LastAction frame={{ action: actionLine }} />
 		<g transform={translate({ x: 0, y: top + above })}>
 			{#each layout.stacks as { name, x, y, width, height } (name)}
 				<rect class="stack" {x} {y} {width} {height} rx="9" />

@@ -8,15 +8,15 @@
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
-	import Labels from '../glyphs/Labels.svelte';
 	import type { Box } from '../layout/boxes.ts';
 	import CommandTip from '../play/CommandTip.svelte';
 	import { rowControls, type Control } from '../play/controls.ts';
 	import Controls from '../play/Controls.svelte';
 	import Margin from '../play/Margin.svelte';
 	import { Pointed } from '../play/pointing.svelte.ts';
-	import { actionLabel, type Frame, type FrameRow } from './frame.ts';
+	import type { Frame, FrameRow } from './frame.ts';
 	import { useLastAction } from './last-action.svelte.ts';
+	import LastAction from './LastAction.svelte';
 	import type { RowSpace } from './row-space.svelte.ts';
 	import SplitLine from './SplitLine.svelte';
 	import Visitors from './Visitors.svelte';
@@ -85,7 +85,7 @@
 		{onfocus}
 		{onmenu}
 	>
-		<g aria-hidden="true" data-last-action><Labels labels={actionLabel(frame, action?.wordings ?? [])} /></g>
+		<LastAction {frame} />
 		{#each frame.splits as split (split.side)}<SplitLine {split} seq={cluster.splitSeq} {texts} />{/each}
 		{@render children(pointed.control)}
 		{#if play}<Controls {controls} {frame} {play} {pointed} {tip} {texts} />{/if}

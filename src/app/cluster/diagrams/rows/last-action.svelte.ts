@@ -11,10 +11,7 @@ type Source = Pick<DiagramProps, 'source' | 'now' | 'language' | 'still'> & {
 };
 
 class LastActionText {
-	constructor(
-		private readonly props: () => Source,
-		private readonly told: () => string
-	) {}
+	constructor(private readonly props: () => Source) {}
 
 	private readonly inputs = $derived.by(() => this.props());
 	private readonly second = $derived(Math.floor(this.inputs.now / 1000));
@@ -31,29 +28,25 @@ class LastActionText {
 		return action ? actionWordings(action, now, this.language, this.hidesWhy, this.tellsOutcome).join('\n') : '';
 	});
 
-	/** Empty if there's no action, and in a story, whose moments have their own words. */
-	private readonly all = $derived(this.lines ? this.lines.split('\n') : []);
-
-	/** Alternatives for the top of the picture, longest first. Empty while the line below it says the same. */
-	readonly wordings = $derived.by(() => {
-		const told = this.told();
-		return told !== '' && this.all.some((one) => one.endsWith(told)) ? [] : this.all;
-	});
+	/** Alternatives, longest first. Empty if there's no action, and in a story, whose moments have their own words. */
+	readonly wordings = $derived(this.lines ? this.lines.split('\n') : []);
 
 	/** Returns a view's description, followed by the action. */
 	after(sentence: string): string {
 		const { space, stop } = CLUSTER_TEXTS[this.language];
-		return this.lines ? `${sentence}${space}${this.all[0]}${stop}` : sentence;
+		return this.lines ? `${sentence}${space}${this.wordings[0]}${stop}` : sentence;
 	}
 }
 
 const KEY = Symbol('last action');
-const TOLD = Symbol('told');
-
-/** Tells the views inside a component what the explanation line says. */
-export const provideTold = (told: () => string): void => void setContext(TOLD, told);
 
 /** Must be called during the initialisation of a view's top-level component. */
-export const provideLastAction = (props: () => Source): void =>
-	void setContext(KEY, new LastActionText(props, getContext<(() => string) | undefined>(TOLD) ?? (() => '')));
+export const provideLastAction = (props: () => Source): void => void setContext(KEY, new LastActionText(props));
 export const useLastAction = (): LastActionText | undefined => getContext<LastActionText | undefined>(KEY);
+
+type Listener = (text: string) => void;
+const LISTENER = Symbol('action listener');
+
+/** Calls `listener` with the words at the top of a picture inside this component, or with '' if there are none. */
+export const provideActionListener = (listener: Listener): void => void setContext(LISTENER, listener);
+export const useActionListener = (): Listener | undefined => getContext<Listener | undefined>(LISTENER);
