@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process';
 import type { Browser } from 'playwright';
 // This import only adds the type of window.swarmlab.
 import type {} from '../../../src/app/api/window-swarmlab.ts';
-import { waitForAnimations } from '../support/waits.ts';
 
 /** The virtual time after which the manager has given up on a lost node, and has tried to place its tasks, in ms. */
 const STUCK_MS = 40_000;
@@ -28,7 +27,10 @@ export async function savePuzzlePicture(browser: Browser, origin: string, locale
 	await page.evaluate(() => window.swarmlab.type('clear\rdocker node ls\r', { node: 'mgr1' }));
 	await page.waitForFunction(() => window.swarmlab.screen('mgr1').includes('Down'));
 	await page.mouse.move(0, 0);
-	await waitForAnimations(page);
+	// The lost tasks are still gliding to their places, and d3 keeps each transition in `__transition`.
+	await page.waitForFunction(
+		() => ![...document.querySelectorAll('#diagram *')].some((mark) => '__transition' in mark)
+	);
 	const png = await page.screenshot({ animations: 'disabled' });
 	await page.close();
 	execFileSync('cwebp', ['-quiet', '-lossless', '-o', path, '--', '-'], { input: png });
