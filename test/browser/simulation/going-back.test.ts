@@ -16,6 +16,7 @@ async function openStep(lesson: string, step: string): Promise<Page> {
 	return page;
 }
 
+const setSpeed = (page: Page, speed: number): Promise<void> => page.evaluate((to) => window.swarmlab.speed(to), speed);
 const title = (page: Page): Promise<string | null> => page.locator('#lesson h1').textContent();
 const reached = (page: Page): Promise<number> => page.locator('#lesson li[data-reached]').count();
 
@@ -61,6 +62,8 @@ it('a rolling update is undone and repeated in larger groups, and both branches 
 
 it('a network is split again in another way, and this time the swarm can be changed', async () => {
 	const page = await openStep('deep-dive-managers', 'back');
+	// Raft redraws all the time at high speed, and a click needs the page to finish a frame. So only the waits are sped up.
+	await setSpeed(page, 1);
 	const heading = await title(page);
 	const acts = async (): Promise<string[]> => {
 		const { inputs } = await page.evaluate(() => window.swarmlab.recording());
@@ -83,11 +86,16 @@ it('a network is split again in another way, and this time the swarm can be chan
 		const { nodes } = (await window.swarmlab.snapshot()) as { nodes: Record<string, { state: string }> };
 		return Object.values(nodes).some(({ state }) => state !== 'ready');
 	};
-	await expect.poll(() => page.evaluate(isNoticed)).toBe(true);
+	const hurryUntil = async (isDone: () => Promise<boolean>): Promise<void> => {
+		await setSpeed(page, 100);
+		await expect.poll(isDone).toBe(true);
+		await setSpeed(page, 1);
+	};
+	await hurryUntil(() => page.evaluate(isNoticed));
 	await runCommand(page, 'scale web=7');
-	await expect.poll(() => reached(page)).toBe(1);
+	await hurryUntil(async () => (await reached(page)) === 1);
 	await page.locator('#lesson button', { hasText: /heal/ }).click();
-	await expect.poll(() => reached(page)).toBe(2);
+	await hurryUntil(async () => (await reached(page)) === 2);
 	await page.locator('#lesson').getByText('the old one is kept').waitFor();
 	// Both partitions have healed, so the comparison has to show an earlier moment.
 	await page.getByRole('button', { name: timeMachine.open(2) }).click();
