@@ -11,7 +11,7 @@ import { subjectOfSession } from './session-subject.ts';
 
 /** Says what has just happened in a session, and steps through its moments. */
 export class Moments {
-	/** What the picture says about the last action. The line doesn't repeat it. */
+	/** The last action, as the top of the diagram words it, or ''. The explanation line doesn't repeat these words. */
 	namedAction = $state('');
 	private teller: Storyteller | undefined;
 	private cached: { key: object; selected: unknown; latest: SeenEvent | undefined; news: News | undefined } | undefined;

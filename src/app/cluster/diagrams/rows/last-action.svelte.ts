@@ -28,7 +28,7 @@ class LastActionText {
 		return action ? actionWordings(action, now, this.language, this.hidesWhy, this.tellsOutcome).join('\n') : '';
 	});
 
-	/** Alternatives, longest first. Empty if there's no action, and in a story, whose moments have their own words. */
+	/** The last action's wordings, longest first. Empty without an action, and in a story, whose moments have their own. */
 	readonly wordings = $derived(this.lines ? this.lines.split('\n') : []);
 
 	/** Returns a view's description, followed by the action. */
@@ -47,6 +47,6 @@ export const useLastAction = (): LastActionText | undefined => getContext<LastAc
 type Listener = (text: string) => void;
 const LISTENER = Symbol('action listener');
 
-/** Calls `listener` with the words at the top of a picture inside this component, or with '' if there are none. */
+/** Tells `listener` how a diagram inside this component words the last action, or '' while it shows none. */
 export const provideActionListener = (listener: Listener): void => void setContext(LISTENER, listener);
 export const useActionListener = (): Listener | undefined => getContext<Listener | undefined>(LISTENER);
