@@ -38,6 +38,8 @@ export class Workspace {
 	askForHelp = $state.raw<{ text: string; detail: string; run: () => void } | undefined>();
 	/** The handler for the hint shortcut (Alt+H), set by the current step. */
 	onHint: (() => void) | undefined;
+	/** Opens "Compare with a solution". Undefined where that isn't offered. */
+	onCompare = $state.raw<() => void>();
 	/** The handler for the shortcuts that do what Back and Next do, set by the lesson's footer. */
 	onTurn: ((by: 1 | -1) => void) | undefined;
 	/** True in the narrow layout, which shows the diagram beside any other pane. */
