@@ -8,7 +8,7 @@ import { goalFacts } from './goal-facts.ts';
 import type { GoalFact } from './goal-fact.ts';
 import { slipIn } from './slips.ts';
 
-export type Explanation = Pick<CheckResult, 'found' | 'isSlip' | 'noteKind'>;
+export type Explanation = Pick<CheckResult, 'found' | 'rule' | 'falsePart' | 'noteKind'>;
 
 /** Explains a goal of the runner's current step. Says nothing until the learner has tried to reach it. */
 export function explainGoal(
@@ -18,6 +18,7 @@ export function explainGoal(
 ): Explanation {
 	const { lesson, step, view } = runner;
 	const state = runner.state.steps[runner.state.current]!;
+	if (state.checks[goal]!.note !== undefined || state.checks[goal]!.waitsUntil) return {};
 	const last = view.commands.at(-1);
 	if (state.editedAt === undefined && (last?.at ?? -1) < state.enteredAt) return {};
 	const since = shownAt(step, state, goal);
@@ -35,18 +36,18 @@ export function explainGoal(
 		fileChanges: () => disks?.fileChanges() ?? []
 	};
 	const slip = slipIn(attempt);
-	if (slip) return { found: slip, isSlip: true, ...(slip.removes && { noteKind: 'removes' }) };
+	if (slip) return { ...slip, ...(slip.found.removes && { noteKind: 'removes' }) };
 	const commands = view.commands.filter(({ at }) => at >= since);
 	const hasEdited = (state.editedAt ?? -1) >= since;
 	const facts = goalFacts(attempt);
 	const [fact] = facts;
-	if (fact?.kind === 'waiting') return { found: fact, noteKind: 'waiting' };
+	if (fact?.kind === 'waiting') return { found: fact, rule: 'falsePart', noteKind: 'waiting' };
 	// Looking around is no attempt, unless the goal asks for it.
 	const hasLooked = facts.some((one) => one.kind === 'program' && one.is !== 'unrun');
 	const hasTried = hasEdited || commands.some(({ hasWritten, hasActed, code }) => hasWritten ?? hasActed ?? code);
 	if (!fact || !(hasTried || hasLooked) || (isAtWork(last, view.now) && !isLasting(fact))) return {};
-	if (fact.kind === 'file' && fact.is !== 'unchanged') return { found: fact, isSlip: true };
-	return { found: fact, ...(asksToRemove(fact) && { noteKind: 'removes' }) };
+	if (fact.kind === 'file' && fact.is !== 'unchanged') return { found: fact, rule: 'notDeployed' };
+	return { found: fact, rule: 'falsePart', ...(asksToRemove(fact) && { noteKind: 'removes' }) };
 }
 
 /** How long a command may take to show that it changes something, in virtual ms. */

@@ -1,4 +1,5 @@
 // Recognises the mistakes that people make in any lesson. docs/lessons/slips.md lists them for authors.
+import { ERROR_RULES, SLIP_RULES, type Rule } from '../guide/ranking.ts';
 import type { GoalAttempt } from './attempt.ts';
 import type { Slip } from './slip.ts';
 import { commandFailed, optionAfterRunImage, optionAfterServiceImage, splitConstraint } from './slips/command-line.ts';
@@ -10,19 +11,15 @@ import { swappedContainerPorts, swappedServicePorts } from './slips/ports.ts';
 import { deployFailed, invalidFile, missingFile, notDeployed } from './slips/stack-files.ts';
 import { workIn, type Work } from './slips/work.ts';
 
-/** The first slip that's found is reported, so a cause comes before the failures that follow from it. */
-const RECOGNISERS: readonly ((work: Work) => Slip | undefined)[] = [
-	// Who is in which swarm
+const RECOGNISERS = {
 	straySwarm,
 	joinPending,
 	joinOnMember,
 	wrongToken,
-	// Where a command ran
 	notManager,
 	unreachedContainer,
 	missingFile,
 	wrongMachine,
-	// How it was written
 	splitConstraint,
 	optionAfterServiceImage,
 	optionAfterRunImage,
@@ -30,7 +27,6 @@ const RECOGNISERS: readonly ((work: Work) => Slip | undefined)[] = [
 	wrongName,
 	wrongTag,
 	wrongPush,
-	// What the stack file says
 	invalidFile,
 	dependsOnCondition,
 	unreadEnv,
@@ -39,16 +35,15 @@ const RECOGNISERS: readonly ((work: Work) => Slip | undefined)[] = [
 	swappedServicePorts,
 	swappedContainerPorts,
 	notDeployed,
-	// Any other failure
 	commandFailed
-];
+} satisfies Partial<Record<Rule, (work: Work) => Slip | undefined>>;
 
 /** Returns the slip that plausibly keeps a goal open, if there is one. */
-export function slipIn(attempt: GoalAttempt): Slip | undefined {
+export function slipIn(attempt: GoalAttempt): { found: Slip; rule: Rule } | undefined {
 	const work = workIn(attempt);
-	for (const recognise of RECOGNISERS) {
-		const slip = recognise(work);
-		if (slip) return slip;
+	for (const rule of [...SLIP_RULES, ...ERROR_RULES]) {
+		const found = RECOGNISERS[rule](work);
+		if (found) return { found, rule };
 	}
 	return undefined;
 }

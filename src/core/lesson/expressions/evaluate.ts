@@ -4,6 +4,7 @@ import { ExpressionLimitError } from './limits.ts';
 import { Periods } from './while-periods.ts';
 import { looksBack, withEarlierSteps } from './earlier-steps.ts';
 import type { Observation } from '../explain/observation.ts';
+import type { Rule } from '../guide/ranking.ts';
 import type { Check, NoteKind } from '../lesson-types.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
 
@@ -88,12 +89,14 @@ export interface CheckResult {
 	passed: boolean;
 	/** HTML that explains why the goal isn't reached yet. Empty if the lesson gives no reason. */
 	say: string;
-	/** True if a `silent` item applies, which also keeps the engine from explaining the goal. */
-	isSilent?: true;
-	/** What the engine has seen, if the lesson gives no reason. Only a step's first open goal has it. */
+	/** The index of the `else` item that applies. A `silent` one leaves `say` empty. */
+	note?: number;
+	/** What the engine has seen. It takes the place of `say`. Only a step's first open goal has it. */
 	found?: Observation;
-	/** True if `found` is a mistake of the learner's, rather than a part of the goal that's still false. */
-	isSlip?: true;
+	/** The rule that `found`, or else `say`, comes from. */
+	rule?: Rule;
+	/** A false part of the goal, for a learner whom `found` or `say` hasn't helped. It never repeats `found`. */
+	falsePart?: Observation;
 	/** What `say` or `found` asks the learner to do. */
 	noteKind?: NoteKind;
 	progress?: { reached: number; wanted: number };
@@ -139,9 +142,10 @@ export function evaluateCheck(check: Check, now: Snapshot, before: Snapshot): Ch
 	const counted = snapshotFor(check, now, before);
 	const result: CheckResult = Object.assign(outcomeOf(check.that, counted, before), { say: '' });
 	const { passed } = result;
-	const note = passed ? undefined : check.else.find(({ when }) => when === undefined || holds(when, now, before));
-	if (note) result.say = note.say;
-	if (note?.say === '') result.isSilent = true;
+	const index = passed ? -1 : check.else.findIndex(({ when }) => when === undefined || holds(when, now, before));
+	const note = check.else[index];
+	if (note) Object.assign(result, { say: note.say, note: index });
+	if (note?.say) result.rule = note.when === undefined ? 'generalNote' : 'note';
 	if (note?.kind) result.noteKind = note.kind;
 	if (check.draw) result.counts = check.draw.map((shape) => count(shape.count, now, before));
 	if (check.progress) {
@@ -156,6 +160,6 @@ export function evaluateCheck(check: Check, now: Snapshot, before: Snapshot): Ch
 		...Object.values(check.progress ?? {})
 	];
 	const limit = expressions.map((one) => exceededLimits.get(before)?.get(one ?? '')).find(Boolean);
-	if (limit && !passed) result.say = `swarmlab: line ${check.line}: ${limit}`;
+	if (limit && !passed) return { passed, say: `swarmlab: line ${check.line}: ${limit}`, rule: 'generalNote' };
 	return result;
 }

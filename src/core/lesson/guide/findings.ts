@@ -1,6 +1,6 @@
 // Ranks everything that the page could say about the current step. It shows the first finding, and so does `lesson test`.
 // A lesson's first paint needs this file, so the costly questions are left to `step-diagnosis.ts`, which loads later.
-import { checksOf, type Step } from '../lesson-types.ts';
+import type { Step } from '../lesson-types.ts';
 import type { CheckState } from '../run/runner.ts';
 import { noteKey } from '../run/step-state.ts';
 import type { GuideFinding, Obstacle, Todo } from './finding.ts';
@@ -141,7 +141,7 @@ const hasNote = (situation: Situation): boolean =>
 	situation.isTried && noteKey(situation.open?.check) !== '' && !isMisled(situation);
 
 /** Returns true if the note only says which part of the goal is false, as it is until the step's last card. */
-const isPlain = ({ open }: Situation): boolean => !!open?.check.found && !open.check.isSlip && !open.check.noteKind;
+const isPlain = ({ open }: Situation): boolean => open?.check.rule === 'falsePart' && !open.check.noteKind;
 
 /** Returns true if neither waiting nor a note gets the learner any further. */
 function isAtLoss(situation: Situation): boolean {
@@ -151,9 +151,9 @@ function isAtLoss(situation: Situation): boolean {
 }
 
 /** Returns true if the note is about one particular mistake. An author's last `else`, without `when`, fits any. */
-function namesMistake({ step, open, isTried }: Situation): boolean {
+function namesMistake({ open, isTried }: Situation): boolean {
 	if (!open || !isTried) return false;
-	const { say, isSlip = false, noteKind } = open.check;
+	const { rule, noteKind } = open.check;
 	if (noteKind === 'waiting' || noteKind === 'restart') return false;
-	return isSlip || (say !== '' && checksOf(step)[open.goal]!.else.find((note) => note.say === say)?.when !== undefined);
+	return rule !== undefined && rule !== 'falsePart' && rule !== 'generalNote';
 }

@@ -52,6 +52,8 @@ export interface StepState {
 	 * then.
 	 */
 	tried: boolean;
+	/** The number of attempts that have ended in this step: changes, failed commands, faults, edits and requests. */
+	attempts?: number;
 	/** The virtual time of the step's last fault or edit. */
 	editedAt?: number;
 	enteredAt: number;
@@ -123,7 +125,7 @@ export class LessonRunner {
 	keepTracker: KeepTracker | undefined;
 	/** Tracks the files that steps may need. Only set in simulated worlds. */
 	lostFiles: LostFiles | undefined;
-	/** Explains a goal for which the lesson has no note. Only set where somebody reads the result. */
+	/** Explains the open goal, in place of its note or beside it. Only set where somebody reads the result. */
 	explain: ((goal: number) => Explanation) | undefined;
 	/** Records what the learner did in each step. */
 	private readonly evidence: Evidence;
@@ -334,8 +336,7 @@ export class LessonRunner {
 
 	private explainOpenGoal(): void {
 		const open = this.openCheck;
-		if (open?.say !== '' || open.isSilent || open.waitsUntil || this.isInHistory) return;
-		Object.assign(open, this.explain?.(this.current.checks.indexOf(open)));
+		if (open && !this.isInHistory) Object.assign(open, this.explain?.(this.current.checks.indexOf(open)));
 	}
 
 	private recordNote(): void {
@@ -409,22 +410,16 @@ export class LessonRunner {
 		const lasting = this.lasting.get(step) ?? results.flatMap((result, index) => (result?.passed ? [index] : []));
 		this.lasting.set(step, lasting);
 		for (const index of lasting) {
-			const {
-				lostAt = this.sim.now,
-				noteKind: _kind,
-				found: _found,
-				isSlip: _slip,
-				isSilent: _silent,
-				...state
-			} = step.checks[index]!;
-			const { passed, say, noteKind, isSilent, waitsUntil, counts } = results[index]!;
+			const { lostAt = this.sim.now, at, wasReached, hasMoved, progress } = step.checks[index]!;
+			const { passed, waitsUntil, ...result } = results[index]!;
 			if (waitsUntil) this.hasWaited(`lost until ${waitsUntil}`, Math.max(1, waitsUntil - this.sim.now));
 			step.checks[index] = {
-				...state,
-				say,
-				...(counts && { counts }),
-				...(noteKind && { noteKind }),
-				...(isSilent && { isSilent }),
+				...result,
+				passed: true,
+				at,
+				...(wasReached && { wasReached }),
+				...(hasMoved && { hasMoved }),
+				...(progress && { progress }),
 				...(!passed && { lostAt })
 			};
 		}
