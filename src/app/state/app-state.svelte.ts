@@ -1,5 +1,5 @@
 import { createContext, tick } from 'svelte';
-import { isPuzzle } from '../../core/lesson/run/step-picture.ts';
+import { isPuzzle } from '../../core/lesson/puzzle.ts';
 import { diagramsOf, type DiagramName, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import type { LanguageTag } from '../../core/locale/languages.ts';

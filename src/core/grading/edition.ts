@@ -160,6 +160,7 @@ function bareStep({ goals, always, commands, waits = [], ...rest }: EditionStep,
 		],
 		solutions: [{ actions: commands, line: 0 }],
 		ownSolution: true,
+		answer: { hasNoCard: true },
 		wrongs: [],
 		expects: [],
 		line: 0

@@ -1,6 +1,7 @@
 // Types for parsed lessons, which are plain data. All HTML fields come from our own Markdown renderer.
 import type { LanguageTag } from '../locale/languages.ts';
 import type { Blocks } from './parse/blocks.ts';
+import type { Reads } from './expressions/reads.ts';
 import type { FileChange } from './files/change.ts';
 import type { LessonFormat } from './parse/format.ts';
 import type { Gate } from './parse/gates.ts';
@@ -66,6 +67,7 @@ export type NoteKind = (typeof NOTE_KINDS)[number];
 
 /** An explanation of why a goal isn't reached yet. `say` is HTML, and is empty in a `silent` item. */
 export interface GoalNote {
+	/** A CEL condition. Only the worker needs what it reads, so that isn't stored: call `parseExpression(when)`. */
 	when?: string;
 	say: string;
 	kind?: NoteKind;
@@ -90,6 +92,11 @@ export interface Check {
 	keep?: KeptObject[];
 	/** The CEL condition that defines the goal. It's evaluated against a `Snapshot`. */
 	that: string;
+	/**
+	 * The fields, calls and names in `that` and `while`. Ask `readsOf`, `readsField`, `callsFunction` or `wordsRead`
+	 * (expressions/reads.ts) instead of searching the text. It's missing in a changed step of an archived edition.
+	 */
+	reads?: Partial<Reads>;
 	/** The shapes that the diagrams draw for this goal. */
 	draw?: GoalShape[];
 	/** The step's subject while this goal is open, if it has another order then. */
@@ -121,6 +128,8 @@ export interface Invariant {
 	broken: string;
 	/** The CEL condition on the cluster's state. */
 	that: string;
+	/** The fields, calls and names in `that`, as in a goal. */
+	reads?: Partial<Reads>;
 	/** A site that also has to answer, written as for `visitors`. */
 	site?: string;
 	line: number;
@@ -146,7 +155,11 @@ export interface Pointing {
 	targets: string[][];
 }
 
-/** A command as shown in the lesson, with the machine from its prompt. `text` can have several lines. */
+/**
+ * A command as shown in the lesson, with the machine from its prompt. `text` can have several lines. For its programs,
+ * operands and options, call `parseCommand(text)` (script/parse-command.ts). They aren't stored here, because editions
+ * include commands, and variants can substitute several words at once.
+ */
 export interface LessonCommand {
 	node: string;
 	text: string;
@@ -242,6 +255,20 @@ export interface Step {
 	gates?: Gate[];
 	/** The main solution, followed by alternatives. The main solution defaults to the commands shown in the step. */
 	solutions: Attempt[];
+	/** What the main solution and the goals' tests run. Empty lists are left out. */
+	uses?: {
+		/** The programs' canonical names, such as `docker service ls`, and the scripts' file names. */
+		programs?: string[];
+		/** The stacks that are deployed. */
+		stacks?: string[];
+		/** The operands of `cd`. */
+		folders?: string[];
+	};
+	/**
+	 * Set if the main solution changes something that no visible card shows. Ask `isPuzzle` or `secrecyOf` (puzzle.ts)
+	 * what follows from that.
+	 */
+	answer?: { hasNoCard?: true; isBehindTurn?: true };
 	/** Whether the step has a `solution` fence. */
 	ownSolution: boolean;
 	/** Wrong solutions, used to test the lesson. Each must fail, and `says` must appear in the feedback or the output. */
@@ -342,6 +369,12 @@ export function commandsOf(step: Step): LessonCommand[] {
 
 /** Returns the actions of the step's main solution, or an empty list if it has none. */
 export const solutionOf = (step: Step): readonly Action[] => step.solutions[0]?.actions ?? [];
+
+/** Returns the actions of the step's main solution, followed by those of its goals' tests. */
+export const actionsOf = (step: Step): Action[] => [
+	...solutionOf(step),
+	...checksOf(step).flatMap(({ test = [] }) => test)
+];
 
 /** Returns the fault text of a fault action or a typed `fault` command, or undefined for other actions. */
 export function faultOf(action: Action): string | undefined {

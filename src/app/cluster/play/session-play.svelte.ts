@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import { hasMovedOn } from '../../../core/lesson/run/step-state.ts';
-import { isOfferedIn } from '../../../core/lesson/offered-moves.ts';
+import { isOfferedIn } from '../../../core/lesson/puzzle.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 import type { Prediction } from '../../../core/lesson/lesson-types.ts';
 import type { Move } from '../../../core/view/move.ts';

@@ -1,5 +1,5 @@
 // Presses the picture's controls, which only type commands.
-import { isOfferedIn } from '../../../core/lesson/offered-moves.ts';
+import { isOfferedIn } from '../../../core/lesson/puzzle.ts';
 import type { Action, Lesson, Step } from '../../../core/lesson/lesson-types.ts';
 import type { Rng } from '../../../core/sim/rng.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';

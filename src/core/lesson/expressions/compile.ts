@@ -1,4 +1,5 @@
 import { Environment, type ASTNode } from '@marcbachmann/cel-js';
+import { VARIABLES } from './fields.ts';
 import { registerFunctions, setScope, type ExpressionScope } from './functions.ts';
 import { ExpressionLimitError, expressionLimitIn, addLimitGuards, registerGuards, withinLimits } from './limits.ts';
 import { compilePattern, patternProblem } from './regex.ts';
@@ -11,30 +12,7 @@ import { rethrowBug } from '../../sim/invariant.ts';
  */
 export type CompiledExpression = (scope: Readonly<Record<string, unknown>>) => unknown;
 
-/**
- * The variables available in goal expressions. Besides the snapshot's fields, `test` holds test results, and `before`
- * is the snapshot from the start of the step.
- */
-export const EXPRESSION_VARIABLES = [
-	'time',
-	'clock',
-	'machines',
-	'swarm',
-	'nodes',
-	'services',
-	'networks',
-	'secrets',
-	'configs',
-	'files',
-	'tasks',
-	'requests',
-	'visitors',
-	'programs',
-	'commands',
-	'classic',
-	'test',
-	'before'
-] as const;
+export const EXPRESSION_VARIABLES: readonly string[] = Object.keys(VARIABLES);
 
 const environment = new Environment({
 	unlistedVariablesAreDyn: false,

@@ -1,7 +1,7 @@
 // Named expressions from a lesson's `define` setting. They're expanded like macros when the lesson is parsed.
 import { EXPRESSION_VARIABLES, compileExpression } from './compile.ts';
 import { ExpressionLimitError, STRING_LITERAL } from './limits.ts';
-import { unknownField } from './fields.ts';
+import { impossiblePart } from './impossible.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import { isMap } from '../yaml/read-yaml.ts';
 import { rethrowBug } from '../../sim/invariant.ts';
@@ -21,13 +21,13 @@ export function readDefinitions(yaml: unknown, report: (key: string, problem: st
 		const [, name, list] = HEAD.exec(key) ?? [];
 		const parameters = list?.split(/, */) ?? [];
 		if (!name || typeof source !== 'string') report(key, `\`${key}\` must be a name with an expression, ${EXAMPLE}.`);
-		else if (EXPRESSION_VARIABLES.some((one) => one === name))
-			report(key, `\`${name}\` is a field. Choose another name.`);
+		else if (EXPRESSION_VARIABLES.includes(name)) report(key, `\`${name}\` is a field. Choose another name.`);
 		else {
 			try {
 				const expression = expandDefinitions(source, definitions);
-				compileExpression(substituteParameters(expression, parameters, () => 'time'));
-				const problem = unknownField(expression);
+				const example = substituteParameters(expression, parameters, () => 'time');
+				compileExpression(example);
+				const problem = impossiblePart(example);
 				if (problem) report(key, problem);
 				definitions.set(name, { parameters, expression });
 			} catch (error) {
@@ -82,8 +82,8 @@ const substituteParameters = (
 	);
 
 /**
- * Wraps an expression in parentheses. Field paths and string literals aren't wrapped, because later passes search for
- * field and file names.
+ * Wraps an expression in parentheses. Field paths and string literals aren't wrapped, and must stay that way, because
+ * editions include the expanded text.
  */
 const parenthesize = (expression: string): string =>
 	/^(?:'[^']*'|"[^"]*"|(?:[\w.]|\['[^']*'\])+)$/.test(expression) ? expression : `(${expression})`;

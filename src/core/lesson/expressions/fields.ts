@@ -1,191 +1,244 @@
+// The fields that expressions can read, and the values that some of them can have.
+import type { ResourceAmount, TaskStateName } from '../../trace-events.ts';
 import type { TestFacts } from '../run/test-goal.ts';
-import { unknownWord } from '../lesson-error.ts';
+import type { ProgramFacts } from '../snapshot/programs.ts';
 import type { FileFacts, ServiceFacts, Snapshot } from '../snapshot/snapshot.ts';
+import type { VisitorFacts } from '../snapshot/visitor-facts.ts';
+import { ANY, ITEM } from './reads.ts';
 
-type Fields<T> = Readonly<Record<keyof T, true>>;
-type Each<K extends 'machines' | 'nodes' | 'networks'> = Snapshot[K][string];
-type Item<K extends 'tasks' | 'requests' | 'programs' | 'commands'> = Snapshot[K][number];
-
-const SWARM: Fields<Snapshot['swarm']> = {
-	id: true,
-	active: true,
-	nodes: true,
-	managers: true,
-	reachable: true,
-	leader: true,
-	quorum: true,
-	split: true,
-	term: true,
-	autolock: true,
-	workerToken: true,
-	managerToken: true,
-	unlockKey: true,
-	secretTexts: true
-};
-const MACHINES: Fields<Each<'machines'>> = {
-	up: true,
-	powered: true,
-	installed: true,
-	since: true,
-	swarm: true,
-	node: true,
-	manager: true,
-	containers: true,
-	running: true,
-	ports: true,
-	firewall: true,
-	exposed: true,
-	blocked: true,
-	closed: true,
-	hostPorts: true,
-	programs: true,
-	images: true,
-	logDriver: true,
-	era: true,
-	volumes: true
-};
-const NODES: Fields<Each<'nodes'>> = {
-	id: true,
-	role: true,
-	availability: true,
-	state: true,
-	since: true,
-	leader: true,
-	address: true,
-	labels: true
-};
-const SERVICES: Fields<ServiceFacts> = {
-	image: true,
-	mode: true,
-	desired: true,
-	running: true,
-	outdated: true,
-	fewest: true,
-	mostDown: true,
-	pending: true,
-	failed: true,
-	ports: true,
-	targets: true,
-	on: true,
-	update: true,
-	parallelism: true,
-	delay: true,
-	rollbackParallelism: true,
-	logDriver: true,
-	publish: true,
-	networks: true,
-	id: true,
-	digest: true,
-	stack: true,
-	args: true,
-	env: true,
-	labels: true,
-	hostname: true,
-	secrets: true,
-	configs: true,
-	mounts: true,
-	constraints: true,
-	spread: true,
-	maxPerNode: true,
-	reserved: true,
-	limit: true,
-	healthcheck: true,
-	order: true,
-	onFailure: true,
-	monitor: true,
-	grace: true,
-	stopSignal: true,
-	restart: true,
-	maxAttempts: true,
-	logOptions: true
-};
-const TASKS: Fields<Item<'tasks'>> = {
-	name: true,
-	service: true,
-	slot: true,
-	node: true,
-	state: true,
-	desired: true,
-	error: true,
-	image: true,
-	id: true,
-	created: true,
-	since: true,
-	running: true,
-	health: true,
-	data: true
-};
-const REQUESTS: Fields<Item<'requests'>> = {
-	via: true,
-	from: true,
-	port: true,
-	ok: true,
-	status: true,
-	service: true,
-	task: true,
-	node: true,
-	replica: true,
-	text: true,
-	time: true
-};
-const PROGRAMS: Fields<Item<'programs'>> = {
-	machine: true,
-	container: true,
-	name: true,
-	args: true,
-	files: true,
-	code: true,
-	started: true,
-	ended: true,
-	docker: true
-};
-const COMMANDS: Fields<Item<'commands'>> = { machine: true, line: true, code: true, docker: true };
-const FILES: Fields<FileFacts> = { text: true, data: true, valid: true, since: true, deployed: true };
-const TEST: Fields<TestFacts> = { since: true, served: true, failed: true, output: true, code: true };
-
-const MAPS: Readonly<Record<string, object>> = { machines: MACHINES, nodes: NODES, services: SERVICES };
-const LISTS: Readonly<Record<string, object>> = {
-	tasks: TASKS,
-	requests: REQUESTS,
-	programs: PROGRAMS,
-	commands: COMMANDS
-};
-
-/**
- * Finds a field that the snapshot doesn't have. An expression with such a field would always be false, without any error.
- * @returns the message for the author, or undefined
- */
-export function unknownField(expression: string): string | undefined {
-	const source = expression.replace(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"/g, "''");
-	const used: [where: string, fields: object, name: string][] = [];
-	for (const [, name] of source.matchAll(/(?<![\w.])(?:before\.)?swarm\.(\w+)/g)) used.push(['swarm', SWARM, name!]);
-	for (const [, name] of source.matchAll(/(?<![\w.])(?:before\.)?files\[[^\]]*\]\.(\w+)/g))
-		used.push(['files', FILES, name!]);
-	for (const [, map, name] of source.matchAll(
-		/(?<![\w.])(?:before\.)?(machines|nodes|services)(?:\.\w+|\[[^\]]*\])\.(\w+)/g
-	))
-		used.push([map!, MAPS[map!]!, name!]);
-	const items = new Set<string>();
-	for (const [, list, item] of source.matchAll(
-		/(?<![\w.])(?:before\.)?(tasks|requests|programs|commands)\.\w+\((\w+),/g
-	)) {
-		if (items.has(item!)) continue;
-		items.add(item!);
-		if (clashes(source, item!)) continue;
-		for (const [, name] of source.matchAll(new RegExp(`(?<![\\w.])${item!}\\.(\\w+)`, 'g')))
-			used.push([list!, LISTS[list!]!, name!]);
-	}
-	if (!/\(test,/.test(source))
-		for (const [, name] of source.matchAll(/(?<![\w.])test\.(\w+)/g)) used.push(['test', TEST, name!]);
-	const wrong = used.find(([, fields, name]) => !Object.hasOwn(fields, name));
-	return wrong && unknownWord(`\`${wrong[0]}\` has no field \`${wrong[2]}\``, wrong[2], Object.keys(wrong[1]));
+/** What's known about a value. A shape without any of these keys can be anything. */
+export interface Shape {
+	fields?: Readonly<Record<string, Shape>>;
+	/** A map's values, whose keys are names. */
+	named?: Shape;
+	items?: Shape;
+	values?: readonly string[];
 }
 
-/**
- * Returns true if the loop variable `item` is used with more than one list. Its fields can't be checked then without a
- * full parser.
- */
-function clashes(source: string, item: string): boolean {
-	const lists = [...source.matchAll(new RegExp(`\\b(\\w+)\\.\\w+\\(${item},`, 'g'))].map(([, list]) => list);
-	return new Set(lists).size > 1;
+const _: Shape = {};
+const NAMES: Shape = { named: _ };
+const record = <T>(fields: Readonly<Record<keyof T, Shape>>): Shape => ({ fields });
+const oneOf = <Value extends string>(...values: Value[]): Shape => ({ values });
+
+const TASK_STATE = oneOf<TaskStateName>(
+	'new',
+	'pending',
+	'assigned',
+	'accepted',
+	'preparing',
+	'ready',
+	'starting',
+	'running',
+	'complete',
+	'shutdown',
+	'failed',
+	'rejected',
+	'remove',
+	'orphaned'
+);
+const RESOURCES = record<ResourceAmount>({ cpus: _, memory: _ });
+const VISITORS: Record<keyof VisitorFacts, Shape> = {
+	on: _,
+	served: _,
+	failed: _,
+	failing: _,
+	since: _,
+	streak: _,
+	why: _
+};
+
+const SWARM = record<Snapshot['swarm']>({
+	id: _,
+	active: _,
+	nodes: _,
+	managers: _,
+	reachable: _,
+	leader: _,
+	quorum: _,
+	split: _,
+	term: _,
+	autolock: _,
+	workerToken: _,
+	managerToken: _,
+	unlockKey: _,
+	secretTexts: NAMES
+});
+const MACHINE = record<Snapshot['machines'][string]>({
+	up: _,
+	powered: _,
+	installed: _,
+	since: _,
+	swarm: oneOf('inactive', 'pending', 'active', 'error', 'locked'),
+	node: _,
+	manager: _,
+	containers: _,
+	running: _,
+	ports: _,
+	firewall: _,
+	exposed: _,
+	blocked: _,
+	closed: _,
+	hostPorts: _,
+	programs: _,
+	images: _,
+	logDriver: _,
+	era: _,
+	volumes: { named: record<Snapshot['machines'][string]['volumes'][string]>({ kind: _, count: _, unit: _ }) }
+});
+const NODE = record<Snapshot['nodes'][string]>({
+	id: _,
+	role: oneOf('manager', 'worker'),
+	availability: oneOf('active', 'pause', 'drain'),
+	state: oneOf('unknown', 'down', 'ready', 'disconnected'),
+	since: _,
+	leader: _,
+	address: _,
+	labels: NAMES
+});
+const SERVICE = record<ServiceFacts>({
+	image: _,
+	mode: oneOf('replicated', 'global', 'replicated-job', 'global-job'),
+	desired: _,
+	running: _,
+	outdated: _,
+	fewest: _,
+	mostDown: _,
+	pending: _,
+	failed: _,
+	ports: _,
+	targets: NAMES,
+	on: NAMES,
+	update: oneOf('', 'updating', 'paused', 'completed', 'rollback_started', 'rollback_paused', 'rollback_completed'),
+	parallelism: _,
+	delay: _,
+	rollbackParallelism: _,
+	logDriver: _,
+	publish: { items: oneOf('ingress', 'host') },
+	networks: _,
+	id: _,
+	digest: _,
+	stack: _,
+	args: _,
+	env: NAMES,
+	labels: NAMES,
+	hostname: _,
+	secrets: _,
+	configs: _,
+	mounts: { items: record<Required<ServiceFacts>['mounts'][number]>({ type: _, source: _, target: _, shared: _ }) },
+	constraints: _,
+	spread: _,
+	maxPerNode: _,
+	reserved: RESOURCES,
+	limit: RESOURCES,
+	healthcheck: _,
+	order: oneOf('stop-first', 'start-first'),
+	onFailure: oneOf('pause', 'continue', 'rollback'),
+	monitor: _,
+	grace: _,
+	stopSignal: _,
+	restart: oneOf('any', 'on-failure', 'none'),
+	maxAttempts: _,
+	logOptions: NAMES
+});
+const NETWORK = record<Snapshot['networks'][string]>({
+	subnet: _,
+	attachable: _,
+	internal: _,
+	encrypted: _,
+	mtu: _,
+	ingress: _
+});
+const TASK = record<Snapshot['tasks'][number]>({
+	name: _,
+	service: _,
+	slot: _,
+	node: _,
+	state: TASK_STATE,
+	desired: TASK_STATE,
+	error: _,
+	image: _,
+	id: _,
+	created: _,
+	since: _,
+	running: _,
+	health: oneOf('', 'starting', 'healthy', 'unhealthy'),
+	data: { items: record<Snapshot['tasks'][number]['data'][number]>({ count: _, unit: _ }) }
+});
+const REQUEST = record<Snapshot['requests'][number]>({
+	via: _,
+	from: _,
+	port: _,
+	ok: _,
+	status: _,
+	service: _,
+	task: _,
+	node: _,
+	replica: _,
+	text: _,
+	time: _
+});
+const PROGRAM = record<ProgramFacts>({
+	machine: _,
+	container: _,
+	name: _,
+	args: _,
+	files: _,
+	code: _,
+	started: _,
+	ended: _,
+	docker: _
+});
+
+type Classic = Snapshot['classic'];
+const CLASSIC = record<Classic>({
+	tokens: _,
+	registered: _,
+	services: _,
+	agents: _,
+	managers: {
+		named: record<Classic['managers'][string]>({ machine: _, role: _, primary: _, strategy: _, nodes: NAMES })
+	},
+	placed: { items: record<Classic['placed'][number]>({ name: _, image: _, node: _, strategy: _, time: _ }) },
+	refused: _,
+	answers: { items: record<Classic['answers'][number]>({ from: _, method: _, path: _, status: _ }) }
+});
+
+const SNAPSHOT: Record<keyof Snapshot, Shape> = {
+	time: _,
+	clock: _,
+	machines: { named: MACHINE },
+	swarm: SWARM,
+	nodes: { named: NODE },
+	services: { named: SERVICE },
+	networks: { named: NETWORK },
+	secrets: _,
+	configs: _,
+	files: { named: record<FileFacts>({ text: _, data: _, valid: _, since: _, deployed: _ }) },
+	tasks: { items: TASK },
+	requests: { items: REQUEST },
+	visitors: { fields: { ...VISITORS, at: { named: { fields: VISITORS } } } },
+	programs: { items: PROGRAM },
+	commands: { items: record<Snapshot['commands'][number]>({ machine: _, line: _, code: _, docker: _ }) },
+	classic: CLASSIC
+};
+
+/** The variables of an expression. `test` holds a test's results, and `before` is the snapshot from the start of the step. */
+export const VARIABLES: Readonly<Record<string, Shape>> = {
+	...SNAPSHOT,
+	test: record<TestFacts>({ since: _, served: _, failed: _, output: _, code: _ }),
+	before: { fields: SNAPSHOT }
+};
+
+/** Returns what's known about the field at a path, or undefined if there's no such field. */
+export function shapeAt(path: readonly string[]): Shape | undefined {
+	let shape: Shape = { fields: VARIABLES };
+	for (const key of path) {
+		const { fields, named, items } = shape;
+		// A loop over a map goes through its keys, which are plain strings.
+		if (!fields) shape = items ?? (key === ITEM ? _ : (named ?? _));
+		else if (key === ANY || key === ITEM) shape = _;
+		else if (Object.hasOwn(fields, key)) shape = fields[key]!;
+		else return undefined;
+	}
+	return shape;
 }

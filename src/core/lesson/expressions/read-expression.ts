@@ -2,7 +2,9 @@ import { nearestWord } from '../lesson-error.ts';
 import { compileExpression, EXPRESSION_VARIABLES } from './compile.ts';
 import { ExpressionLimitError, STRING_LITERAL } from './limits.ts';
 import { expandDefinitions, type Definitions } from './definitions.ts';
-import { unknownField } from './fields.ts';
+import { impossiblePart } from './impossible.ts';
+import { parseExpression } from './parse-expression.ts';
+import { callsFunction, readsField } from './reads.ts';
 import { rethrowBug } from '../../sim/invariant.ts';
 import { memoized } from '../../sim/memo.ts';
 
@@ -53,7 +55,7 @@ export function checkedExpression(
 			`there's a mistake in the expression \`${source}\`: ${withAdvice((error as Error).message, source, names)}`
 		);
 	}
-	const problem = unknownField(expression);
+	const problem = impossiblePart(expression);
 	return problem ? fail(problem) : expression;
 }
 
@@ -63,7 +65,9 @@ export function checkedExpression(
  */
 export function checkedCondition(source: string, fail: Fail, definitions: Definitions = new Map()): string {
 	const expression = checkedExpression(source, fail, definitions);
-	const code = withoutStrings(expression);
-	const name = /(?<![\w.])(files|test|programs|ran|runs|successes|lastFailed|printed)\b/.exec(code)?.[1];
+	const parsed = parseExpression(expression);
+	const name =
+		['ran', 'runs', 'successes', 'lastFailed', 'printed'].find((one) => callsFunction(parsed, one)) ??
+		['files', 'test', 'programs'].find((one) => parsed.reads?.fields?.some(([variable]) => variable === one));
 	return name ? fail(`\`# until\` looks at the cluster, so it can't use \`${name}\`.`) : expression;
 }

@@ -1,9 +1,12 @@
 import { unknownWord } from '../lesson-error.ts';
 import { checksOf, SHOWABLE, type Action, type Lesson, type Showable, type Step } from '../lesson-types.ts';
+import { addNames } from './step-names.ts';
 import { addSubjects, namedSubject } from './step-subject.ts';
 import { checkCaptions, storyIn } from './caption.ts';
 import { normalizeFenceName } from './fence-names.ts';
 import type { Definitions } from '../expressions/definitions.ts';
+import { parseExpression } from '../expressions/parse-expression.ts';
+import { readsField } from '../expressions/reads.ts';
 import { FENCES } from './fences.ts';
 import { isFileFence, readFileFence } from '../files/file-fences.ts';
 import { gateProblem } from './gates.ts';
@@ -15,9 +18,6 @@ import { splitHeading, type FencePart, type Part } from './split-markdown.ts';
 import { ScriptFences } from '../script/script-fences.ts';
 import { checkTurns, attachTurnAnswer } from '../turn/read-turn.ts';
 import { YamlFences, type AdviceResolver } from './yaml-fences.ts';
-
-/** Matches expressions that read a field of `test`, unless `test` is a loop variable as in `exists(test, …)`. */
-const USES_TEST = /^(?![^]*\(test,)[^]*(?<![\w.'"-])test\.(since|served|failed|output|code)\b/;
 
 /** Returns the space-separated values of a heading's attribute, such as `breaks="…"`. */
 const wordsOf = (name: string, attributes: string): string[] =>
@@ -75,6 +75,7 @@ export class BodyParser {
 		inheritInvariants(this.lesson.steps, this.breaks, this.mistakes);
 		for (const step of this.lesson.steps.slice(isIncident ? 1 : 0)) this.complete(step);
 		for (const step of this.lesson.steps) if (!this.stepsWithErrors.has(step)) checkCaptions(step, this.mistakes);
+		for (const step of this.lesson.steps) addNames(step);
 		addSubjects(this.lesson);
 	}
 
@@ -206,7 +207,8 @@ export class BodyParser {
 				`step \`${step.id}\` also needs a goal without a \`test\`. The tests begin when that one is reached.`
 			);
 		for (const { test, that, else: reasons, line } of checksOf(step)) {
-			if (!test && USES_TEST.test([that, ...reasons.map(({ when }) => when)].join()))
+			const expressions = [that, ...reasons.flatMap(({ when }) => when ?? [])];
+			if (!test && expressions.some((one) => readsField(parseExpression(one), 'test')))
 				this.mistakes.report(line, 'this goal reads `test`, but has none. Write `test: |`, and the commands below it.');
 		}
 		checkTurns(step, this.mistakes);

@@ -1,5 +1,5 @@
 // Says how a goal's false part about the cluster stood when its test ended.
-import { secrecyOf } from '../explain/attempt.ts';
+import { secrecyOf } from '../puzzle.ts';
 import type { GoalFact } from '../explain/goal-fact.ts';
 import { goalFact } from '../explain/goal-facts.ts';
 import type { Check } from '../lesson-types.ts';

@@ -1,5 +1,5 @@
 // Makes the short list of what a step's tests tried, from their log.
-import { secrecyOf } from '../explain/attempt.ts';
+import { secrecyOf } from '../puzzle.ts';
 import type { DiagramName } from '../lesson-types.ts';
 import { deedsOf } from './deeds.ts';
 import { reactionsIn, steadyLeader, trafficIn } from './outcomes.ts';

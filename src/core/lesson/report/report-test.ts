@@ -1,6 +1,6 @@
 // Reports what a failed test did, and what it saw of each false part of its goal. Start here.
 import { parse, type ASTNode } from '@marcbachmann/cel-js';
-import { secrecyOf } from '../explain/attempt.ts';
+import { secrecyOf } from '../puzzle.ts';
 import { textOf } from '../explain/false-parts.ts';
 import { holds } from '../expressions/evaluate.ts';
 import { STRING_LITERAL } from '../expressions/limits.ts';

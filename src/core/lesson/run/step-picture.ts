@@ -1,7 +1,8 @@
 // Decides what a step's picture is about, and whether it may diagnose yet.
 import type { ClusterView } from '../../view/cluster.ts';
 import { NO_SUBJECT, type Subject } from '../../view/subject.ts';
-import { checksOf, commandsOf, solutionOf, type Step } from '../lesson-types.ts';
+import { checksOf, commandsOf, faultOf, solutionOf, type Step } from '../lesson-types.ts';
+import { isPuzzle } from '../puzzle.ts';
 import { isSameCommand } from '../script/same-command.ts';
 import type { StepState } from './runner.ts';
 import { firstOpenGoal } from './step-state.ts';
@@ -18,14 +19,21 @@ export const symptomSubject = ({ visitors }: ClusterView): Subject => ({
 	ports: [...visitors.keys()].filter((site) => /^\d+$/.test(site)).map(Number)
 });
 
-/** Returns true for a card's command, and for a fault, which the picture's own controls type. */
-const isOffered = (step: Step, line: string): boolean =>
-	line.startsWith('fault ') || commandsOf(step).some(({ text }) => isSameCommand(line, text));
-
-/** Returns true if the learner has to find some of the step's commands by themselves. */
-export const isPuzzle = (step: Step): boolean =>
-	step.challenge ||
-	(step.ownSolution && solutionOf(step).some((action) => action.type === 'command' && !isOffered(step, action.text)));
+/**
+ * Returns true for a card's command. A fault, which the picture's own controls type, is only an attempt if the learner has
+ * to find one.
+ */
+function isOffered(step: Step, line: string): boolean {
+	if (!line.startsWith('fault ')) return commandsOf(step).some(({ text }) => isSameCommand(line, text));
+	const cards = step.blocks.flatMap((block) => (block.type === 'fault' ? block.text : []));
+	const isOnCard = (fault: string): boolean => cards.includes(fault);
+	return (
+		isOnCard(line.slice('fault '.length)) ||
+		solutionOf(step)
+			.flatMap((one) => faultOf(one) ?? [])
+			.every(isOnCard)
+	);
+}
 
 /**
  * Returns true while a puzzle waits for its first attempt. Any command of the learner's own counts, because looking at
