@@ -21,6 +21,7 @@
 	import EditorKeys from './EditorKeys.svelte';
 	import { isStackFile, kindOf } from './file-kind.ts';
 	import { findLookalikes } from '../../core/formats/lookalikes.ts';
+	import { withoutSpoilers } from './held-back.ts';
 	import { VIM } from './lazy.ts';
 	import ProblemList from './ProblemList.svelte';
 	import { problemsOf, type Problem } from './problems.ts';
@@ -101,7 +102,7 @@
 	let timer: ReturnType<typeof setTimeout> | undefined;
 	const checkSoon = (ms: number): void => void (timer ??= setTimeout(() => void check(), ms));
 	$effect(() => {
-		void [text, t];
+		void [text, t, Object.keys(session.notes.answers).length];
 		checkSoon(untrack(() => checked) ? CHECK_MS : 0);
 		return () => (timer = void clearTimeout(timer));
 	});
@@ -120,7 +121,9 @@
 				: undefined;
 		// Discard the result if the editor was closed or the text changed in the meantime.
 		if (!place || seen !== text) return;
-		const problems = problemsOf(seen, isChecked ? findLookalikes(seen, kind) : [], findings ?? [], machine, t);
+		const ahead = session.initial?.lesson?.steps.slice(Math.max(0, session.facts.cluster.step.number - 1)) ?? [];
+		const told = withoutSpoilers(findings ?? [], ahead, session.notes.answers);
+		const problems = problemsOf(seen, isChecked ? findLookalikes(seen, kind) : [], told, machine, t);
 		const next = { text: seen, problems, isStack: findings !== undefined };
 		if (JSON.stringify(next) === JSON.stringify(checked)) return;
 		checked = next;

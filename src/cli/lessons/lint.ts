@@ -158,7 +158,8 @@ function consistencyProblems(step: Step, tally: Tally): string[] {
 		if (!tried.some((one) => one.node === node && one.text.includes(text)))
 			problems.push(`it shows the command \`${text}\`, but no \`solution\` or \`wrong\` block runs it.`);
 	}
-	if (step.blocks.some(({ type }) => type === 'fault') && !step.blocks.some(({ type }) => type === 'predict'))
+	const types = step.blocks.map(({ type }) => type);
+	if (types.includes('fault') && !types.includes('predict') && !step.isSetup)
 		problems.push('it has a `fault` but no `predict`. Ask learners what they expect before something breaks.');
 	return problems;
 }

@@ -9,6 +9,7 @@ import { testFigures } from './figures.ts';
 import { failedDirectives, shownLines, unusedChanges } from './files.ts';
 import { lintIncident, testVariant } from './incident.ts';
 import { compareLanguages } from './languages.ts';
+import { fleetingGoals } from './fleeting-goals.ts';
 import { lintLesson, htmlToText, formatProblem } from './lint.ts';
 import { needlessCommands, type MutationFilter } from './mutate.ts';
 import { regexOf } from '../../core/formats/regex/regex.ts';
@@ -54,6 +55,7 @@ export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonRe
 		}
 	}
 	if (isSolved && lesson.steps.some(({ isSideTrip }) => isSideTrip)) playWithoutSideTrips(lesson, report);
+	if (isSolved && !options.isQuick) report.warnings.push(...fleetingGoals(lesson));
 	report.tally['CI-6']++;
 	if (report.commands === 0)
 		report.problems.push(formatProblem(lesson, 1, "the lesson has no commands, so there's nothing to test."));

@@ -179,8 +179,8 @@ async function compareStep(
 
 function countBeyond({ steps }: Lesson): Record<string, number> {
 	const counts: Record<string, number> = {};
-	for (const { that } of steps.flatMap(checksOf).filter(({ test }) => !test)) {
-		const fact = beyondApi(that)?.fact;
+	for (const check of steps.flatMap(checksOf).filter(({ test }) => !test)) {
+		const fact = beyondApi(check);
 		if (fact !== undefined) counts[fact] = (counts[fact] ?? 0) + 1;
 	}
 	return counts;

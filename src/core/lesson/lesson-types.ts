@@ -271,7 +271,7 @@ export interface Step {
 	answer?: { hasNoCard?: true; isBehindTurn?: true };
 	/** Whether the step has a `solution` fence. */
 	ownSolution: boolean;
-	/** Wrong solutions, used to test the lesson. Each must fail, and `says` must appear in the feedback or the output. */
+	/** Wrong solutions, used to test the lesson. Each must fail, and `says`, which may be empty, must appear in the feedback or the output. */
 	wrongs: { attempt: Attempt; says: string }[];
 	/** Glob patterns that commands' output must match. `command` is the command's index in the step. */
 	expects: { command: number; pattern: string; line: number }[];

@@ -1,5 +1,6 @@
 // What Ingress and the visitors' strip show: the subject, what decides a request, and nothing that's over or withheld.
 import { expect, test } from 'vitest';
+import { parseExpression } from '../../../src/core/lesson/expressions/parse-expression.ts';
 import { ingressView, type IngressFocus, type IngressViewModel } from '../../../src/core/view/ingress/ingress.ts';
 import { isInvariantInTrouble } from '../../../src/core/view/ingress/invariant-requests.ts';
 import { lastActionIn } from '../../../src/core/view/last-action.ts';
@@ -12,7 +13,7 @@ import { Story } from './story.ts';
 
 const CREATE = 'docker service create -d --name';
 const FIREWALL = 'wrk2$ ufw allow 22,2377,4789,7946,8080/tcp && ufw allow 7946/udp && ufw --force enable';
-const SERVES = { that: "serves('web', 8080)" };
+const SERVES = parseExpression("serves('web', 8080)");
 const FOUR_REQUESTS = 'for i in 1 2 3 4; do curl -s -m 2 mgr1:8080; done';
 
 const site = (): Story =>
@@ -100,7 +101,7 @@ test("an invariant at a proxy's port only minds the requests for its own service
 	story.do(`${CREATE} admin --network edge --constraint node.role==worker ${labels} nginx`);
 	story.do('fault block wrk1 4789', 1).do("curl -m 9 -H 'Host: admin.test' mgr1", 2);
 	const isInTrouble = (name: string): boolean =>
-		isInvariantInTrouble({ that: `serves('proxy', 80) && services.${name}.running > 0` }, story.world.view);
+		isInvariantInTrouble(parseExpression(`serves('proxy', 80) && services.${name}.running > 0`), story.world.view);
 	expect([isInTrouble('admin'), isInTrouble('shop')]).toEqual([true, false]);
 });
 
@@ -144,7 +145,7 @@ test("a request that's hanging hasn't succeeded", () => {
 	const story = site().do('visitors mgr1:8080', 10);
 	expect(statusOf(story)).toBe('All requests succeed');
 	story.do('fault block wrk2 4789', 3.2);
-	expect([statusOf(story), isInvariantInTrouble({ site: 'mgr1:8080', that: 'true' }, story.world.view)]).toEqual([
+	expect([statusOf(story), isInvariantInTrouble({ site: 'mgr1:8080' }, story.world.view)]).toEqual([
 		'Requests are hanging',
 		true
 	]);

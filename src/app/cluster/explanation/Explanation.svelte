@@ -104,7 +104,9 @@
 		if (isRepetition(headline.is === 'event' ? headline.event : event)) return undefined;
 		// Without moments to step through, the reason is the only explanation there is.
 		const isTold = headline.is !== 'event' || (isOffered && !(isReserved && symptomText(headline.event, language)));
-		const parts = isTold ? moments.parts(headline, language) : withReason(headline.event);
+		const [main, rest] = isTold ? moments.parts(headline, language) : withReason(headline.event);
+		// The second part says what follows from the event, such as the new quorum, and an open question may ask just that.
+		const parts: TwoParts = [main, workspace.step() && lessonNav.guide.isAsked ? '' : rest];
 		const isOngoing =
 			event.type === 'scheduler.wait' || event.type === 'visit' || (event.type === 'journey' && event.count === 0);
 		return { parts, time: headline.is === 'event' ? headline.event.t : event.t, isOngoing };

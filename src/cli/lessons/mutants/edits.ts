@@ -1,9 +1,11 @@
 // Generates mutants by changing, reordering or omitting a solution's commands.
 import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
+import { parseCommand } from '../../../core/lesson/script/parse-command.ts';
 import type { Mutant, Solved } from './mutant.ts';
 
-/** Matches cluster-wide commands, whose effect doesn't depend on the machine that runs them. */
-const ANYWHERE = /^(?:fault|visitors) |\bdocker (?:service|stack|node|secret|config) /;
+/** Returns true for a cluster-wide command, whose effect doesn't depend on the machine that runs it. */
+const worksAnywhere = (line: string): boolean =>
+	parseCommand(line).some(({ name, needsManager }) => needsManager || name === 'fault' || name === 'visitors');
 const OPPOSITES = [
 	['worker', 'manager'],
 	['start-first', 'stop-first'],
@@ -64,7 +66,7 @@ export function wrongMachines(solved: Solved): Mutant[] {
 	const other = (name: string): string => names[(names.indexOf(name) + 1) % names.length]!;
 	const prompts = effective.flatMap((index): Mutant[] => {
 		const action = actions[index]!;
-		if (action.type !== 'command' || ANYWHERE.test(action.text)) return [];
+		if (action.type !== 'command' || worksAnywhere(action.text)) return [];
 		const node = other(action.node);
 		const what = `\`${formatAction(action)}\` on ${node}`;
 		return [{ kind: 'wrong machine', what, actions: actions.with(index, { ...action, node }) }];

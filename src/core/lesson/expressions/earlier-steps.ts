@@ -3,6 +3,8 @@
 import type { ClusterView } from '../../view/cluster.ts';
 import type { Evidence } from '../snapshot/evidence.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';
+import { parseExpression } from './parse-expression.ts';
+import { ANY } from './reads.ts';
 
 /** Takes the snapshot at the start of a step, which expressions read as `before`. */
 export function snapshotAtStart(view: ClusterView, evidence: Evidence): Snapshot {
@@ -11,12 +13,13 @@ export function snapshotAtStart(view: ClusterView, evidence: Evidence): Snapshot
 	return { ...own, requests, commands, classic: { ...own.classic, placed: classic.placed, refused: classic.refused } };
 }
 
-/** Matches a field of `before`, such as `before.requests`, `before['requests']` or `before.classic.placed`. */
-const FIELD_OF_BEFORE = /\bbefore\W{1,3}(\w+)(?:(?:['"]\])?(?:\.|\[['"])(\w+))?/g;
+/** Returns the paths that an expression reads below `before.requests`, `before.commands` and `before.classic`. */
+const earlierListsIn = (expression: string): string[][] =>
+	(parseExpression(expression).reads?.fields ?? []).flatMap(([variable, ...path]) =>
+		variable === 'before' && ['requests', 'commands', 'classic'].includes(path[0]!) ? [path] : []
+	);
 
-/** Returns true if the expression reads `requests`, `commands` or `classic` from `before`. */
-export const looksBack = (expression: string): boolean =>
-	[...expression.matchAll(FIELD_OF_BEFORE)].some(([, name]) => ['requests', 'commands', 'classic'].includes(name!));
+export const looksBack = (expression: string): boolean => earlierListsIn(expression).length > 0;
 
 /**
  * Returns the snapshot's lists as an expression sees them. Each list that the expression reads from `before` also
@@ -24,13 +27,13 @@ export const looksBack = (expression: string): boolean =>
  */
 export function withEarlierSteps(expression: string, now: Snapshot, before: Snapshot): Partial<Snapshot> {
 	const seen = { requests: now.requests, commands: now.commands, classic: now.classic };
-	for (const [, name, inner] of expression.matchAll(FIELD_OF_BEFORE)) {
+	for (const [name, inner = ANY] of earlierListsIn(expression)) {
 		if (name === 'requests') seen.requests = [...before.requests, ...now.requests];
 		if (name === 'commands') seen.commands = [...before.commands, ...now.commands];
 		if (name !== 'classic') continue;
-		if (inner === 'placed' || inner === undefined)
+		if (inner === 'placed' || inner === ANY)
 			seen.classic = { ...seen.classic, placed: [...before.classic.placed, ...now.classic.placed] };
-		if (inner === 'refused' || inner === undefined)
+		if (inner === 'refused' || inner === ANY)
 			seen.classic = { ...seen.classic, refused: [...before.classic.refused, ...now.classic.refused] };
 	}
 	return seen;

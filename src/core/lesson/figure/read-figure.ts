@@ -1,6 +1,7 @@
 import type { EraId } from '../../era/era.ts';
 import { hasEra, unknownEraMessage } from '../../era/eras.ts';
-import { STRING_LITERAL } from '../expressions/limits.ts';
+import { parseExpression } from '../expressions/parse-expression.ts';
+import { readsField } from '../expressions/reads.ts';
 import type { Definitions } from '../expressions/definitions.ts';
 import { readImages } from '../course/images.ts';
 import { type LessonError, nearestWord, unknownKey, unknownWord } from '../lesson-error.ts';
@@ -40,9 +41,7 @@ type FigureDefaults = Pick<Lesson, 'cluster' | 'era' | 'seed' | 'missingImages'>
 class FigureYaml extends YamlBlock {
 	override expression(source: unknown, key: string, line = this.lineOf(key)): string {
 		const expression = super.expression(source, key, line);
-		const field = /(?<![\w.])(files|test)[.[]/.exec(
-			expression.replace(new RegExp(STRING_LITERAL.source, 'g'), '')
-		)?.[1];
+		const field = ['files', 'test'].find((name) => readsField(parseExpression(expression), name));
 		if (field) this.mistakes.report(line, `a figure can't read \`${field}\`. Run a command, and read its \`output\`.`);
 		return expression;
 	}

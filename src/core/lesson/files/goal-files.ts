@@ -1,28 +1,21 @@
 // Finds the files that goal expressions refer to, so that only those files are watched.
 import type { FileLocation } from '../../world/file-inputs.ts';
+import { parseExpression } from '../expressions/parse-expression.ts';
+import { ANY, ITEM, readsOf, withoutBefore } from '../expressions/reads.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
 import type { Fail } from '../yaml/yaml-block.ts';
 import { parseFileReference } from './file-names.ts';
-
-const TEXT = String.raw`'([^'\\]*)'|"([^"\\]*)"`;
-const FILES = String.raw`(?<![\w.])(?:before\.)?files\b`;
-/**
- * Matches `files['name']`, `'name' in files`, unrelated string literals (to skip them), and any other use of `files`.
- */
-const USE = new RegExp(
-	String.raw`${FILES}\[\s*(?:${TEXT})\s*\]|(?:${TEXT})\s+in\s+${FILES}(?!\[)|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|(${FILES})`,
-	'g'
-);
 
 /** Returns the files that the lesson's expressions read, keyed by the name used in the expression. */
 export function filesOfGoals({ steps, cluster, incident }: Lesson, fail: Fail): Map<string, FileLocation> {
 	const machines = cluster.machines.map(({ name }) => name);
 	const places = new Map<string, FileLocation>();
 	const read = (line: number, expressions: readonly unknown[]): void => {
-		for (const use of expressions.flatMap((one) => (typeof one === 'string' ? [...one.matchAll(USE)] : []))) {
-			if (use[5]) fail(line, "write the name of the file out: `files['compose.yaml']` or `'compose.yaml' in files`.");
-			const name = use[1] ?? use[2] ?? use[3] ?? use[4];
-			if (name === undefined) continue;
+		const fields = expressions.flatMap((one) => (typeof one === 'string' ? readsOf(parseExpression(one)).fields : []));
+		for (const [variable, name = ANY] of fields.map(withoutBefore)) {
+			if (variable !== 'files') continue;
+			if (name === ANY || name === ITEM)
+				fail(line, "write the name of the file out: `files['compose.yaml']` or `'compose.yaml' in files`.");
 			places.set(
 				name,
 				parseFileReference(name, machines, (problem) => fail(line, problem))

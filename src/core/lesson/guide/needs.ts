@@ -1,39 +1,21 @@
 // Works out what a step is about, from the names in its goals and commands and from the solution's own run.
 import { factKey, isOneOf, OUTAGES, type Fact } from '../../view/diagnosis/problem.ts';
+import { needsManager } from '../../view/needs-manager.ts';
 import { fullPath, HOME } from '../../world/file-inputs.ts';
-import { checksOf, formatAction, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
-import { programsIn } from '../script/command-effects.ts';
+import { callsFunction, readsField, readsOf, type Reader } from '../expressions/reads.ts';
+import { actionsOf, checksOf, formatAction, type Lesson, type Step } from '../lesson-types.ts';
 import type { StepRun } from './solution-run.ts';
 
-/** Matches the names of Docker commands that fail without a leader. */
-const NEEDS_LEADER = /^docker (?:service|node|stack|secret|config|network create|swarm (?:join|update))/;
-/** Matches expressions that read the swarm's state, that are about every node, and that ask where tasks run. */
-const READS_SWARM = /\b(?:services|nodes|swarm)\b/;
-const READS_ALL_NODES = /\ballReady\(|\banswers\(|\b(?:nodes|machines)\.all\(/;
-const READS_PLACES = /\.(?:on|node|availability|labels)\b/;
+const PLACES = ['services.*.on', 'tasks.*.node', 'requests.*.node', 'nodes.*.availability', 'nodes.*.labels'];
 
-const expressionsOf = (step: Step): string =>
-	checksOf(step)
-		.flatMap((check) => [check.that, check.while ?? ''])
-		.join('\n');
-
-const actionsOf = (step: Step): Action[] => [...solutionOf(step), ...checksOf(step).flatMap(({ test = [] }) => test)];
-
-const programsOf = (step: Step): ReturnType<typeof programsIn> =>
-	actionsOf(step).flatMap((action) => (action.type === 'command' ? programsIn(action.text) : []));
-
-/** Returns the texts of the lesson's own scripts that a step runs. */
-function scriptsOf({ cluster }: Lesson, step: Step): string[] {
-	const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-	const run = programsOf(step).flatMap(({ name, args }) => (name === 'sh' || name === 'bash' ? args : name));
-	return (cluster.files ?? []).flatMap(({ path, text }) => (run.map(nameOf).includes(nameOf(path)) ? text : []));
-}
-
-const hasName = (source: string, name: string): boolean =>
-	name !== '' && source.split(name.includes('.') ? /[^\w.-]+/ : /[^\w-]+/).includes(name);
+const readsAllNodes = (goal: Reader): boolean =>
+	callsFunction(goal, 'allReady', 'answers') || readsField(goal, 'nodes.[]', 'machines.[]');
+const literalsOf = (step: Step): string[] => checksOf(step).flatMap((goal) => readsOf(goal).literals);
+const hasName = (texts: readonly string[], name: string): boolean =>
+	name !== '' && texts.some((text) => text.split(name.includes('.') ? /[^\w.-]+/ : /[^\w-]+/).includes(name));
 
 /** Returns true if a step's goals name a machine or another object. */
-export const isInGoals = (step: Step, name: string): boolean => hasName(expressionsOf(step), name);
+export const isInGoals = (step: Step, name: string): boolean => hasName(literalsOf(step), name);
 
 /**
  * Returns true if a fact is about something that a step's goals, commands or requests involve.
@@ -41,26 +23,26 @@ export const isInGoals = (step: Step, name: string): boolean => hasName(expressi
  */
 export function isAbout(lesson: Lesson, index: number, fact: Fact, run: StepRun | undefined): boolean {
 	const step = lesson.steps[index]!;
-	const goals = expressionsOf(step);
-	const source = [goals, ...actionsOf(step).map(formatAction), ...scriptsOf(lesson, step)].join('\n');
+	const [goals, programs] = [checksOf(step), step.uses?.programs ?? []];
+	const scripts = lesson.cluster.files?.filter(({ path }) => programs.includes(path.split('/').at(-1)!)) ?? [];
+	const source = [...literalsOf(step), ...actionsOf(step).map(formatAction), ...scripts.map(({ text }) => text)];
 	const uses = (name = ''): boolean => hasName(source, name) || !!run?.requested.includes(name);
 	const { kind, name, detail = '' } = fact;
-	if (isOneOf([...OUTAGES, 'isolated', 'joining'], fact)) return uses(name) || READS_ALL_NODES.test(goals);
+	if (isOneOf([...OUTAGES, 'isolated', 'joining'], fact)) return uses(name) || goals.some(readsAllNodes);
 	switch (kind) {
 		case 'noLeader':
-			return READS_SWARM.test(goals) || programsOf(step).some((program) => NEEDS_LEADER.test(program.name));
+			if (goals.some((goal) => readsField(goal, 'services', 'nodes', 'swarm'))) return true;
+			return programs.some((one) => needsManager(one) || one === 'docker swarm join');
 		case 'noFile': {
-			const folders = lesson.steps.flatMap(programsOf).flatMap((one) => (one.name === 'cd' ? one.args : []));
-			const paths = source.split(/[^\w./~-]+/);
+			const folders = lesson.steps.flatMap((one) => one.uses?.folders ?? []);
+			const paths = source.flatMap((text) => text.split(/[^\w./~-]+/));
 			return [HOME, ...folders].some((folder) => paths.some((path) => fullPath(path, fullPath(folder)) === name));
 		}
-		case 'demoted':
-			return uses(name);
 		case 'drained':
 		case 'paused':
-			return READS_PLACES.test(goals) && (hasName(goals, name) || READS_ALL_NODES.test(goals));
+			return goals.some((goal) => readsField(goal, ...PLACES)) && (isInGoals(step, name) || goals.some(readsAllNodes));
 		case 'unlabelled':
-			return hasName(goals, detail.split('=')[0]!);
+			return isInGoals(step, detail.split('=')[0]!);
 		case 'detached':
 		case 'unpublished':
 			return uses(name) && uses(detail);
@@ -85,12 +67,8 @@ export const lossKey = (fact: Fact): string =>
 	factKey(fact.kind === 'noStack' ? { kind: 'noService', name: fact.detail! } : fact);
 
 /** Returns true if the step deploys the stack that a lost object belongs to, which creates it again. */
-function redeploys(step: Step, { kind, name }: Fact): boolean {
-	if (kind === 'noFile' || kind === 'noContainer' || kind === 'left') return false;
-	return programsOf(step).some(
-		(one) => /^docker stack (?:deploy|up)$/.test(one.name) && one.args.some((word) => `${name}_`.startsWith(`${word}_`))
-	);
-}
+const redeploys = ({ uses }: Step, { kind, name }: Fact): boolean =>
+	!['noFile', 'noContainer', 'left'].includes(kind) && !!uses?.stacks?.some((one) => `${name}_`.startsWith(`${one}_`));
 
 /** Returns true if a step from `from` on needs a lost object, before the lesson itself removes or recreates it. */
 export function isNeededLater(lesson: Lesson, runs: readonly StepRun[], fact: Fact, from: number): boolean {

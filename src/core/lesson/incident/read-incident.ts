@@ -1,8 +1,9 @@
 // Parses incidents. They use the lesson syntax: the first step is the problem report, and each later step is a possible
 // cause.
 import type { Fence } from '../parse/fence.ts';
+import type { Mistakes } from '../parse/mistakes.ts';
 import { checksOf, type Action, type Block, type Lesson, type Step } from '../lesson-types.ts';
-import { YamlBlock, type Fail } from '../yaml/yaml-block.ts';
+import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { Cause, Diagnosis, Remark } from './incident.ts';
 import { readKeep } from './keep.ts';
 import { readClues } from './read-clues.ts';
@@ -117,8 +118,9 @@ export function readIncident(
 	lesson: Lesson,
 	{ difficulty, variants }: Record<string, unknown>,
 	lineOf: (key: string) => number,
-	fail: Fail
+	mistakes: Mistakes
 ): void {
+	const { fail } = mistakes;
 	const wordLists = (): string[][] => readVariants(variants ?? [], (problem) => fail(lineOf('variants'), problem));
 	if (lesson.project) {
 		if (difficulty !== undefined)
@@ -134,29 +136,39 @@ export function readIncident(
 	}
 	if (difficulty !== 1 && difficulty !== 2 && difficulty !== 3)
 		return fail(lineOf('difficulty'), '`difficulty` must be 1, 2 or 3.');
-	const [report, ...causes] = lesson.steps as [Step, ...Step[]];
-	const { histories, after, symptom, remarks, diagnosis, cause } = partsOf({ step: report, line: report.line });
-	const missing = (what: string): never => fail(report.line, `an incident's first step needs ${what}.`);
+	const errors = mistakes.count;
+	const [report, ...steps] = lesson.steps as [Step, ...Step[]];
+	const { histories, after, symptom = '', remarks, diagnosis, cause } = partsOf({ step: report, line: report.line });
+	const missing = (what: string): void => mistakes.report(report.line, `an incident's first step needs ${what}.`);
 	if (checksOf(report).length === 0) missing('a `check` for each goal');
-	if (causes.length === 0) missing('another step below it, for the cause');
+	if (steps.length === 0) missing('another step below it, for the cause');
 	if (cause || report.solutions.length + report.wrongs.length > 0)
-		fail(report.line, "commands, `cause`, `solution` and `wrong` don't belong in an incident's first step.");
-	allowOnly(IN_REPORT, report, 'text, `history`, `visitors`, `symptom`, `check`, `keep`, `remark` and `hint`', fail);
+		mistakes.report(report.line, "commands, `cause`, `solution` and `wrong` don't belong in an incident's first step.");
+	allowOnly(
+		IN_REPORT,
+		report,
+		'text, `history`, `visitors`, `symptom`, `check`, `keep`, `remark` and `hint`',
+		mistakes
+	);
 	const idsOf = (all: readonly { id: string }[]): string =>
 		all
 			.flatMap(({ id }) => (id ? `[${id}]` : []))
 			.sort()
 			.join(', ');
-	if (diagnosis && idsOf(diagnosis.choices) !== idsOf(causes))
-		fail(diagnosis.line, `\`diagnosis\` needs exactly one choice for each cause: ${idsOf(causes)}.`);
+	if (diagnosis && idsOf(diagnosis.choices) !== idsOf(steps))
+		mistakes.report(diagnosis.line, `\`diagnosis\` needs exactly one choice for each cause: ${idsOf(steps)}.`);
+	const words = mistakes.recover(wordLists) ?? [];
+	if (!symptom) missing('a `symptom`, such as `that: visitors.failing`');
+	const causes = steps.flatMap((step) => readCause(step, mistakes) ?? []);
+	if (mistakes.count > errors) return;
 	lesson.incident = {
 		difficulty,
-		variants: wordLists(),
+		variants: words,
 		history: { before: histories.flat(), after },
-		symptom: symptom ?? missing('a `symptom`, such as `that: visitors.failing`'),
+		symptom,
 		...(remarks && { remarks }),
 		...(diagnosis && { diagnoses: diagnosis.choices }),
-		causes: causes.map((step) => readCause(step, fail))
+		causes
 	};
 	lesson.steps = [{ ...report, challenge: true }];
 }
@@ -165,30 +177,27 @@ function incidentLineIn({ steps }: Lesson): number | undefined {
 	return steps.flatMap((step) => parts.get(step)?.line ?? [])[0];
 }
 
-function readCause(step: Step, fail: Fail): Cause {
+function readCause(step: Step, mistakes: Mistakes): Cause | undefined {
+	const { report } = mistakes;
 	const { histories, after, symptom, remarks, diagnosis, cause } = partsOf({ step, line: step.line });
-	const missing = (what: string): never => fail(step.line, `the cause \`${step.id}\` needs ${what}.`);
-	allowOnly(IN_CAUSE, step, 'text, `cause`, `history`, `hint`, `solution` and `wrong`', fail);
+	const missing = (what: string): void => report(step.line, `the cause \`${step.id}\` needs ${what}.`);
+	allowOnly(IN_CAUSE, step, 'text, `cause`, `history`, `hint`, `solution` and `wrong`', mistakes);
 	if (symptom !== undefined || after.length > 0 || step.visitors || remarks)
-		fail(
+		report(
 			step.line,
 			"all causes share `symptom`, `visitors`, `remark` and `history after`. Move it to the incident's first step."
 		);
-	if (diagnosis) fail(diagnosis.line, "all causes share the `diagnosis`. Move it to the incident's first step.");
+	if (diagnosis) report(diagnosis.line, "all causes share the `diagnosis`. Move it to the incident's first step.");
 	if (histories.length === 0) missing('a `history` with what went wrong');
 	if (!step.ownSolution) missing('a `solution`');
 	if (!step.blocks.some(({ type }) => type === 'html')) missing('some text for the debrief');
-	return {
-		step,
-		history: histories.flat(),
-		turn: histories.slice(0, -1).flat().length,
-		...(cause ?? missing('a `cause` fence with its `spoilers`'))
-	};
+	if (!cause) missing('a `cause` fence with its `spoilers`');
+	return cause && { step, history: histories.flat(), turn: histories.slice(0, -1).flat().length, ...cause };
 }
 
-function allowOnly(types: readonly Block['type'][], step: Step, allowed: string, fail: Fail): void {
+function allowOnly(types: readonly Block['type'][], step: Step, allowed: string, { report }: Mistakes): void {
 	const other = step.gates ? 'after' : step.blocks.find(({ type }) => !types.includes(type))?.type;
-	if (other) fail(step.line, `this part of an incident can't have a ${other} block. Allowed: ${allowed}.`);
+	if (other) report(step.line, `this part of an incident can't have a ${other} block. Allowed: ${allowed}.`);
 }
 
 function readVariants(given: unknown, fail: (problem: string) => never): string[][] {

@@ -63,9 +63,8 @@ export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 		step.ownSolution = true;
 		step.solutions.unshift(attempt);
 	},
-	wrong({ step, content, line, shell, fail }) {
+	wrong({ step, content, line, shell }) {
 		const says = content.flatMap((l) => /^# => (.*)$/.exec(l)?.[1] ?? []).join('\n');
-		if (!says) fail(line, 'a `wrong` fence must end with the message that the learner sees: `# => No such service`.');
 		const commands = content.filter((l) => !l.startsWith('# =>'));
 		step.wrongs.push({ attempt: shell.attempt(commands, line + 1, step), says });
 	},

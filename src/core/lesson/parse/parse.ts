@@ -182,7 +182,7 @@ export function buildLesson(
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
 	// Skip the incident's validation after parse errors, which would be reported again as missing fences.
 	if (mistakes.count === before || front['difficulty'] === undefined)
-		mistakes.recover(() => readIncident(lesson, front, lineOf, fail));
+		mistakes.recover(() => readIncident(lesson, front, lineOf, mistakes));
 	if (front['preview'] !== undefined) {
 		const challenge = lesson.steps.findIndex((step) => step.challenge);
 		const open = lesson.incident ? [] : lesson.steps.slice(0, challenge < 0 ? undefined : challenge);

@@ -1,8 +1,8 @@
 // Finds the command that made a part about `test.code` or `test.output` false, and what that command ran into.
 import type { ClusterView } from '../../view/cluster.ts';
 import { holds } from '../expressions/evaluate.ts';
-import { STRING_LITERAL } from '../expressions/limits.ts';
-import type { LessonCommand } from '../lesson-types.ts';
+import { readsOf } from '../expressions/reads.ts';
+import type { Check, LessonCommand } from '../lesson-types.ts';
 import { TIMED_OUT } from '../run/player.ts';
 import type { TestFacts, TimedResult } from '../run/test-goal.ts';
 import { programsIn, redirectsToFile } from '../script/command-effects.ts';
@@ -26,6 +26,8 @@ export interface TimedSighting {
 	at: number;
 }
 
+/** A goal's condition, or one side of an `&&` in it. */
+export type Part = Pick<Check, 'that' | 'reads'>;
 type Command = TimedResult & { action: LessonCommand };
 
 /** The exit code of `timeout` when the time is up. */
@@ -43,14 +45,11 @@ export function codeSighting(scene: Scene): TimedSighting {
 	const commands = commandsIn(scene);
 	const failed = commands.find(({ result }) => result.code !== 0);
 	if (!failed) return { sighting: { kind: 'succeeded' }, at: commands.at(-1)?.to ?? scene.view.now };
-	return {
-		sighting: failedRequests(failed) ?? triedPorts(failed, scene) ?? failure(failed, scene),
-		at: failed.to
-	};
+	return { sighting: failedRequests(failed) ?? triedPorts(failed, scene) ?? failure(failed, scene), at: failed.to };
 }
 
 /** @param part a false part of the goal that reads `test.output` */
-export function outputSighting(part: string, scene: Scene): TimedSighting | undefined {
+export function outputSighting(part: Part, scene: Scene): TimedSighting | undefined {
 	const commands = commandsIn(scene);
 	const culprit = culpritOf(part, commands, scene);
 	const suspects = culprit ? [culprit] : commands;
@@ -64,16 +63,15 @@ export function outputSighting(part: string, scene: Scene): TimedSighting | unde
 	return { sighting: (culprit && (triedPorts(culprit, scene) ?? troubleIn(culprit, scene))) ?? plain, at: last.to };
 }
 
-function culpritOf(part: string, commands: readonly Command[], scene: Scene): Command | undefined {
+function culpritOf(part: Part, commands: readonly Command[], scene: Scene): Command | undefined {
 	const { now, before } = scene;
 	const holdsAfter = (count: number): boolean => {
 		const test = { ...now.test, output: commands.slice(0, count).map(outputOf).join('') };
-		return holds(part, { ...now, test } as Snapshot, before);
+		return holds(part.that, { ...now, test } as Snapshot, before);
 	};
 	// If the part is true without any output, some command has printed what it forbids.
 	if (holdsAfter(0)) return commands.find((_, i) => !holdsAfter(i + 1));
 	// Otherwise a text is missing. The command that should have printed it often contains its words.
-	const texts = [...part.matchAll(new RegExp(STRING_LITERAL.source, 'g'))].map(([literal]) => literal.slice(1, -1));
 	const owes = (one: Command, text: string): boolean => {
 		const words = text.replace(/(?<![\d\s:])[\d\s:]+$/, '');
 		return words.length > 3 && one.action.text.includes(words) && !outputOf(one).includes(text);
@@ -82,7 +80,7 @@ function culpritOf(part: string, commands: readonly Command[], scene: Scene): Co
 		({ action: { text } }) => programsIn(text).some(({ name }) => name === 'echo') && !redirectsToFile(text)
 	);
 	return (
-		echoing.find((one) => texts.some((text) => owes(one, text))) ??
+		echoing.find((one) => readsOf(part).literals.some((text) => owes(one, text))) ??
 		commands.find((one) => troubleIn(one, scene)) ??
 		(commands.length === 1 ? commands[0] : undefined)
 	);
@@ -116,28 +114,22 @@ function triedPorts(command: Command, { view, isSecret }: Scene): Sighting | und
 	const nameOf = (host: string): string =>
 		[...view.machines.values()].find(({ address, publicAddress }) => [address, publicAddress].includes(host))?.name ??
 		host;
-	const tries = new Map<string, { ports: string[]; hosts: string[]; isOpen: boolean }>();
-	for (const { name, args, code } of command.programs) {
-		if (name !== 'nc' || !args.includes('-z')) continue;
-		const [host, ...ports] = args.filter((word, i) => !word.startsWith('-') && args[i - 1] !== '-w');
-		const key = `${ports.join()} ${code === 0}`;
-		const known = tries.get(key) ?? { ports, hosts: [], isOpen: code === 0 };
-		tries.set(key, { ...known, hosts: [...new Set([...known.hosts, nameOf(host ?? '')])] });
-	}
-	if (isSecret || tries.size === 0) return undefined;
-	const sameHosts = new Map<string, { ports: string[][]; hosts: string[]; isOpen: boolean }>();
-	for (const { ports, hosts, isOpen } of tries.values()) {
-		const key = `${hosts.join()} ${isOpen}`;
-		sameHosts.set(key, { ports: [...(sameHosts.get(key)?.ports ?? []), ports], hosts, isOpen });
-	}
-	const all = [...sameHosts.values()];
+	const probes = command.programs.flatMap(({ name, args, code }) => {
+		const [host = '', ...ports] = args.filter((word, i) => !word.startsWith('-') && args[i - 1] !== '-w');
+		return name === 'nc' && args.includes('-z') ? { host: nameOf(host), ports, isOpen: code === 0 } : [];
+	});
+	if (isSecret || probes.length === 0) return undefined;
+	const byPorts = [...Map.groupBy(probes, ({ ports, isOpen }) => `${ports.join()} ${isOpen}`).values()];
+	const tries = byPorts.map((same) => ({ ...same[0]!, hosts: [...new Set(same.map(({ host }) => host))] }));
+	const byHosts = [...Map.groupBy(tries, ({ hosts, isOpen }) => `${hosts.join()} ${isOpen}`).values()];
+	const all = byHosts.map((same) => ({
+		ports: same.map((one) => one.ports),
+		hosts: same[0]!.hosts,
+		isOpen: same[0]!.isOpen
+	}));
 	// A scan finds many closed ports, which are only news if nothing is open.
-	const open = all.filter(({ isOpen }) => isOpen);
-	return {
-		kind: 'ports',
-		machine: command.action.node,
-		tries: open.length > 0 && command.result.code === 0 ? open : all
-	};
+	const open = command.result.code === 0 ? all.filter(({ isOpen }) => isOpen) : [];
+	return { kind: 'ports', machine: command.action.node, tries: open.length > 0 ? open : all };
 }
 
 function failure(command: Command, { isSecret }: Scene): Sighting {

@@ -1,11 +1,9 @@
 // Turns a test's actions into deeds. Commands are read from the programs that they really ran.
 import type { TimedResult } from '../run/test-goal.ts';
-import { programsIn } from '../script/command-effects.ts';
+import { parseCommand, parseProgram } from '../script/parse-command.ts';
 import type { ProgramFacts } from '../snapshot/programs.ts';
 import { singleFaults } from '../../view/text/faults.ts';
 import type { Deed, TimedDeed } from './test-report.ts';
-
-type Program = Pick<ProgramFacts, 'name' | 'args'>;
 
 const CLIENTS = ['curl', 'wget', 'nc'];
 const FAULTS: Readonly<Record<string, 'split' | 'repair' | 'killTasks'>> = {
@@ -13,10 +11,17 @@ const FAULTS: Readonly<Record<string, 'split' | 'repair' | 'killTasks'>> = {
 	repair: 'repair',
 	'kill task': 'killTasks'
 };
+/** The deeds that a program's name tells. They're about its operands. */
+const CHANGES: Readonly<Record<string, 'deploy' | 'removeStack' | 'remove' | 'rollBack'>> = {
+	'docker stack deploy': 'deploy',
+	'docker stack rm': 'removeStack',
+	'docker service rm': 'remove',
+	'docker service rollback': 'rollBack'
+};
 
 /** Returns the name of the shell script that a line runs, if there is one. */
 export function scriptIn(line: string): string | undefined {
-	const paths = programsIn(line).map(({ name, args }) => (['sh', 'bash', 'ssh'].includes(name) ? args.at(-1) : name));
+	const paths = parseCommand(line).map(({ name, args }) => (['sh', 'bash', 'ssh'].includes(name) ? args.at(-1) : name));
 	return paths.find((path) => path?.endsWith('.sh'))?.replace(/^.*\//, '');
 }
 
@@ -35,7 +40,7 @@ function deedsOfAction({ action, result, leader, programs: ran }: TimedResult): 
 	if (action.type !== 'command') return [];
 	const script = scriptIn(action.text);
 	if (script) return [{ kind: 'script', names: [script] }];
-	const changes = ran.flatMap((program) => (program.code === 0 && changeBy(program, program.machine)) || []);
+	const changes = ran.flatMap((program) => (program.code === 0 && changeBy(program)) || []);
 	if (changes.length > 0) return changes;
 	if (ran.length > 0 && ran.every(({ name }) => name === 'visitors')) return [];
 	return [{ kind: ran.some(({ name }) => CLIENTS.includes(name)) ? 'request' : 'command', names: [action.node] }];
@@ -47,70 +52,42 @@ function faultDeed([first = '', second, machine]: readonly string[], leader = 'l
 	return { kind: FAULTS[first] ?? FAULTS[`${first} ${second}`] ?? 'fault', names: [] };
 }
 
-function changeBy({ name, args }: Program, machine: string): Deed | undefined {
-	const words = args.flatMap((word) => /^(--[\w-]+)=(.*)$/.exec(word)?.slice(1) ?? word);
-	const valueOf = (option: string): string | undefined =>
-		words.includes(option) ? words[words.indexOf(option) + 1] : undefined;
-	const operands = args.filter((word) => !word.startsWith('-'));
-	const names = args.slice(-1);
+function changeBy(program: ProgramFacts): Deed | undefined {
+	const { name, args, operands, options } = parseProgram(program);
+	const names = [...operands];
 	switch (name) {
-		case 'docker stack deploy':
-			return { kind: 'deploy', names };
-		case 'docker stack rm':
-			return { kind: 'removeStack', names: operands };
 		case 'docker service create':
 			return { kind: 'create', names: [] };
-		case 'docker service rm':
-			return { kind: 'remove', names: operands };
-		case 'docker service rollback':
-			return { kind: 'rollBack', names };
 		case 'docker service scale': {
-			const pairs = operands.map((word) => word.split('='));
-			const [replicas, other] = new Set(pairs.map(([, count]) => Number(count)));
-			const scaled = pairs.map(([service]) => service!);
-			return other === undefined
-				? { kind: 'scale', names: scaled, replicas: replicas! }
-				: { kind: 'update', names: scaled };
+			const [replicas, other] = new Set(names.map((word) => Number(word.split('=')[1])));
+			const scaled = names.map((word) => word.split('=')[0]!);
+			return { names: scaled, ...(other === undefined ? { kind: 'scale', replicas: replicas! } : { kind: 'update' }) };
 		}
 		case 'docker service update': {
-			const image = valueOf('--image')?.replace(/^.*\//, '');
-			return image
-				? { kind: 'release', names, image }
-				: { kind: words.includes('--force') ? 'replace' : 'update', names };
+			const image = options['--image']?.[0]?.replace(/^.*\//, '');
+			return image ? { kind: 'release', names, image } : { kind: options['--force'] ? 'replace' : 'update', names };
 		}
 		case 'docker node update': {
-			const availability = valueOf('--availability');
-			if (availability !== 'drain' && availability !== 'active') return undefined;
-			return { kind: availability === 'drain' ? 'drain' : 'activate', names };
+			const [to] = options['--availability'] ?? [];
+			return to === 'drain' || to === 'active' ? { kind: to === 'drain' ? to : 'activate', names } : undefined;
 		}
 		case 'systemctl':
 		case 'service':
-			return args.includes('restart') && args.includes('docker')
-				? { kind: 'restartDocker', names: [machine] }
-				: undefined;
+			if (!args.includes('restart') || !args.includes('docker')) return undefined;
+			return { kind: 'restartDocker', names: [program.machine] };
 		case 'fault':
 			return faultDeed(args);
 		default:
-			return undefined;
+			return CHANGES[name] && { kind: CHANGES[name], names };
 	}
 }
 
 /** Keeps only what a running test shows as its activity: power, deploys, updates and requests. */
 function veiled(deed: Deed): Deed {
-	switch (deed.kind) {
-		case 'release':
-		case 'scale':
-		case 'rollBack':
-		case 'replace':
-			return { kind: 'update', names: deed.names };
-		case 'script':
-			return { kind: 'script', names: [] };
-		case 'split':
-		case 'killTasks':
-			return { kind: 'fault', names: [] };
-		default:
-			return deed;
-	}
+	const { kind, names } = deed;
+	if (['release', 'scale', 'rollBack', 'replace'].includes(kind)) return { kind: 'update', names };
+	if (kind === 'script') return { kind, names: [] };
+	return kind === 'split' || kind === 'killTasks' ? { kind: 'fault', names: [] } : deed;
 }
 
 /** Joins neighbours that only differ in their names, such as the power cuts of three machines at once. */

@@ -32,7 +32,7 @@ const DESCRIPTIONS: readonly GoalFact['kind'][] = [
 ];
 
 /** @param from the virtual time, in ms, at which the test began */
-export function endStateOf(check: Check, runner: LessonRunner, from: number): EndState | undefined {
+export function endStateOf(check: Check, runner: LessonRunner, from: number): { state?: EndState } {
 	const { lesson, step, view } = runner;
 	const { now, before } = runner.snapshots();
 	const own = secrecyOf(lesson, step);
@@ -50,10 +50,11 @@ export function endStateOf(check: Check, runner: LessonRunner, from: number): En
 		readFile: () => undefined,
 		fileChanges: () => []
 	});
-	if (!fact) return undefined;
+	if (!fact) return {};
 	// An incident's settings are its secret, even if a test's deploy has changed them.
 	const mayDescribe = own === 'incident' ? fact.kind === 'absent' : DESCRIPTIONS.includes(fact.kind);
-	return symptomOf(fact, now, own === 'incident') ?? (mayDescribe ? { kind: 'fact', fact } : undefined);
+	const state = symptomOf(fact, now, own === 'incident');
+	return state || mayDescribe ? { state: state ?? { kind: 'fact', fact } } : {};
 }
 
 function symptomOf(fact: GoalFact, now: Snapshot, isSecret: boolean): EndState | undefined {

@@ -1,5 +1,4 @@
 // Makes the short list of what a step's tests tried, from their log.
-import { secrecyOf } from '../puzzle.ts';
 import type { DiagramName } from '../lesson-types.ts';
 import { deedsOf } from './deeds.ts';
 import { reactionsIn, steadyLeader, trafficIn } from './outcomes.ts';
@@ -8,6 +7,8 @@ import { isChange, isWorthWatching, spansOf, type Span } from './spans.ts';
 import { partOf, type Take, type TestedGoal, type TestLog } from './test-log.ts';
 import type { Deed, TestReport } from './test-report.ts';
 import type { Outcome, TimedOutcome, TestTrial, TrialList } from './trial.ts';
+
+type Verdict = TestTrial['verdict'];
 
 export const MAX_TRIALS = 5;
 const MAX_OUTCOMES = 3;
@@ -54,11 +55,8 @@ export function listTrials(log: TestLog, report?: TestReport): TrialList {
 	return { trials, omitted: short.length - trials.length, isWorthWatching: trials.some(isWorthWatching) };
 }
 
-const changes = ({ deeds }: TestTrial): boolean => deeds.some(isChange);
-
 function trialsOf(take: Take, goal: TestedGoal, report: TestReport | undefined): TestTrial[] {
-	const isSecret = secrecyOf(take.runner.lesson, take.runner.step) === 'incident';
-	const deeds = deedsOf(goal.played, isSecret);
+	const deeds = deedsOf(goal.played, take.isSecret);
 	// What was done after the failure can't have caused it.
 	const spans = spansOf(deeds, goal.from, goal.to).filter(({ from }, i) => i === 0 || !report || from < report.at);
 	const trials = spans.map((span, index) => {
@@ -67,28 +65,22 @@ function trialsOf(take: Take, goal: TestedGoal, report: TestReport | undefined):
 		// The next change may begin in the very millisecond in which this span ends.
 		const isFollowed = deeds.some((deed) => isChange(deed) && deed.from === end && end > span.from);
 		const verdict = isFailed ? 'failed' : report ? 'tried' : 'passed';
-		const trial = trialOf(take, goal, { ...span, to: isFollowed ? end - 1 : end }, verdict, isSecret);
+		const trial = trialOf(take, goal, { ...span, to: isFollowed ? end - 1 : end }, verdict);
 		return { ...trial, outcomes: listed(trial.outcomes, isFailed ? report : undefined) };
 	});
 	const isNews = (one: TestTrial): boolean =>
-		one.verdict === 'failed' || changes(one) || (trials.length === 1 && one.outcomes.length > 0);
+		one.verdict === 'failed' || one.deeds.some(isChange) || (trials.length === 1 && one.outcomes.length > 0);
 	return trials.filter(isNews);
 }
 
-function trialOf(
-	take: Take,
-	goal: TestedGoal,
-	span: Span,
-	verdict: TestTrial['verdict'],
-	isSecret: boolean
-): TestTrial {
+function trialOf(take: Take, goal: TestedGoal, span: Span, verdict: Verdict): TestTrial {
 	const { from, undoing, changedAt = Infinity } = span;
 	const isUndone = undoing !== undefined && undoing.from <= span.to;
 	const lasted = { from, to: isUndone ? Math.max(from, undoing.from - 1) : span.to };
-	const moments = reactionsIn(take, lasted, isSecret);
+	const moments = reactionsIn(take, lasted);
 	if (verdict === 'failed' && isUndone && undoing.kind === 'powerOn')
 		moments.push({ kind: 'restored', machines: undoing.names, afterMs: undoing.from - from });
-	const isAsked = readsVisitors(goal.check.that);
+	const isAsked = readsVisitors(goal.check);
 	// Unless the goal asks about visitors, they say nothing about a look, and a test may have cut them off on purpose.
 	const isAside = (one: Outcome): boolean =>
 		one.kind !== 'requests' && (!span.deeds.some(isChange) || (one.kind === 'visitors' && one.failed > 0));
@@ -109,7 +101,7 @@ function trialOf(
 		from,
 		to: verdict === 'failed' ? span.to : Math.min(lasted.to, lastNews + AFTERMATH_MS),
 		lastSeq: goal.lastSeq,
-		diagram: diagramOf(take, span, outcomes, verdict, isSecret)
+		diagram: diagramOf(take, span, outcomes, verdict)
 	};
 }
 
@@ -123,11 +115,10 @@ function listed(outcomes: readonly Outcome[], report: TestReport | undefined): O
 }
 
 function diagramOf(
-	{ managers }: Take,
+	{ managers, isSecret }: Take,
 	{ deeds }: Span,
 	outcomes: readonly Outcome[],
-	verdict: TestTrial['verdict'],
-	isSecret: boolean
+	verdict: Verdict
 ): DiagramName {
 	const has = (...kinds: Outcome['kind'][]): boolean => outcomes.some(({ kind }) => kinds.includes(kind));
 	// If a test fails although there's a leader, the reason is among the tasks.

@@ -8,10 +8,7 @@ import type { Take, TestedGoal } from './test-log.ts';
 import type { Outcome, TimedOutcome } from './trial.ts';
 
 /** A stretch of virtual time, in ms, including both ends. */
-export interface Stretch {
-	from: number;
-	to: number;
-}
+type Stretch = Pick<Span, 'from' | 'to'>;
 
 /** curl's exit code for an error status, with `-f`. */
 const HTTP_ERROR = 22;
@@ -29,7 +26,7 @@ const eventsIn = ({ events }: Take, { from, to }: Stretch): SeenEvent[] =>
 	events.filter(({ t }) => t >= from && t <= to);
 
 /** Returns how the managers and the services reacted, in order. */
-export function reactionsIn(take: Take, stretch: Stretch, isSecret: boolean): TimedOutcome[] {
+export function reactionsIn(take: Take, stretch: Stretch): TimedOutcome[] {
 	const events = eventsIn(take, stretch);
 	const { from } = stretch;
 	// Swarm also pauses an update when a one-off task finishes, which is no news.
@@ -41,7 +38,7 @@ export function reactionsIn(take: Take, stretch: Stretch, isSecret: boolean): Ti
 	return [
 		...leadersIn(take, stretch),
 		...downIn(events, from),
-		...(updates.length > 0 ? updates : startsIn(take, events, from, isSecret))
+		...(updates.length > 0 ? updates : startsIn(take, events, from))
 	].sort((a, b) => a.afterMs - b.afterMs);
 }
 
@@ -81,7 +78,7 @@ function updatesIn(events: readonly SeenEvent[], from: number): TimedOutcome[] {
 	return [...found.values()].filter(({ kind }) => kind !== 'updated' || !isUnfinished);
 }
 
-function startsIn({ runner }: Take, events: readonly SeenEvent[], from: number, isSecret: boolean): TimedOutcome[] {
+function startsIn({ runner, isSecret }: Take, events: readonly SeenEvent[], from: number): TimedOutcome[] {
 	const starts = events.flatMap((event) =>
 		event.type === 'task.state' && event.task.state === 'running' && event.was !== 'running' ? [event] : []
 	);
@@ -117,19 +114,11 @@ export function trafficIn(take: Take, { check, played }: TestedGoal, stretch: St
 		requests.failed += Math.min(codes.length, unanswered + refused);
 		requests.total += codes.length;
 	}
-	const isAboutRequests = requests.total > 0 && !readsVisitors(check.that);
-	if (!isAboutRequests && visits.length > 0) return [visitorsOutcome(visits, stretch.from, hasFailed)];
-	return requests.total > 0 ? [{ kind: 'requests', ...requests }] : [];
-}
-
-function visitorsOutcome(
-	visits: readonly Extract<SeenEvent, { type: 'visit' }>[],
-	from: number,
-	hasFailed: boolean
-): Outcome {
+	const isAboutRequests = requests.total > 0 && !readsVisitors(check);
+	if (isAboutRequests || visits.length === 0) return requests.total > 0 ? [{ kind: 'requests', ...requests }] : [];
 	const failed = visits.filter(({ failure }) => failure).length;
 	const after = visits.slice(visits.findLastIndex(({ failure }) => failure) + 1);
 	return failed > 0 && !hasFailed && after.length >= RECOVERY_VISITS
-		? { kind: 'recovered', afterMs: after[0]!.t - from }
-		: { kind: 'visitors', failed, total: visits.length };
+		? [{ kind: 'recovered', afterMs: after[0]!.t - stretch.from }]
+		: [{ kind: 'visitors', failed, total: visits.length }];
 }

@@ -3,12 +3,13 @@ import { parse, type ASTNode } from '@marcbachmann/cel-js';
 import { secrecyOf } from '../puzzle.ts';
 import { textOf } from '../explain/false-parts.ts';
 import { holds } from '../expressions/evaluate.ts';
-import { STRING_LITERAL } from '../expressions/limits.ts';
+import { parseExpression } from '../expressions/parse-expression.ts';
+import { callsFunction, readsField, type Reader } from '../expressions/reads.ts';
 import type { Check, Invariant } from '../lesson-types.ts';
 import type { LessonRunner } from '../run/runner.ts';
 import type { GoalFailure } from '../run/test-goal.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
-import { codeSighting, outputSighting, type Scene, type TimedSighting } from './command-sighting.ts';
+import { codeSighting, outputSighting, type Part, type Scene, type TimedSighting } from './command-sighting.ts';
 import { deedsOf } from './deeds.ts';
 import { endStateOf } from './end-state.ts';
 import type { TestReport, TimedDeed } from './test-report.ts';
@@ -20,32 +21,20 @@ import type { TestReport, TimedDeed } from './test-report.ts';
  */
 export function reportGoal(check: Check, runner: LessonRunner, from: number, failure?: GoalFailure): TestReport {
 	const end = runner.sim.now;
-	const snapshots = runner.snapshots();
 	const waited: TimedDeed[] = [{ kind: 'wait', names: [], from, to: end }];
-	if (!failure) return { deeds: waited, seen: [], ...stateOf(check, runner, from), at: end };
+	if (!failure) return { deeds: waited, seen: [], ...endStateOf(check, runner, from), at: end };
 
 	const { played, test } = failure;
+	const { now, before } = runner.snapshots();
 	const isSecret = secrecyOf(runner.lesson, runner.step) === 'incident';
-	const scene: Scene = {
-		played,
-		now: { ...snapshots.now, test },
-		before: snapshots.before,
-		view: runner.view,
-		isSecret
-	};
-	const parts = falseConjuncts(check.that, scene.now, scene.before);
-	const output = parts.find((part) => reads(part, /\btest\.output\b/));
-	const ofCommand = parts.some((part) => reads(part, /\btest\.code\b/))
-		? codeSighting(scene)
-		: output === undefined
-			? undefined
-			: outputSighting(output, scene);
+	const scene: Scene = { played, now: { ...now, test }, before, view: runner.view, isSecret };
+	const parts = conjunctsOf(parse(check.that).ast).filter(({ that }) => !holds(that, scene.now, before));
+	const output = parts.find((part) => readsField(part, 'test.output'));
+	const hasCode = parts.some((part) => readsField(part, 'test.code'));
+	const ofCommand = hasCode ? codeSighting(scene) : output && outputSighting(output, scene);
 	const found = [ofCommand, visitorsSighting(parts, scene)].filter((one) => one !== undefined);
-	const ofCluster = parts.filter((part) => !reads(part, /\btest\./) && !reads(part, ONGOING));
-	const state =
-		ofCluster.length > 0
-			? stateOf({ ...check, that: ofCluster.map((part) => `(${part})`).join(' && ') }, runner, from)
-			: {};
+	const ofCluster = parts.flatMap((part) => (readsField(part, 'test') || readsOutage(part) ? [] : `(${part.that})`));
+	const state = ofCluster.length > 0 ? endStateOf({ ...check, ...partOf(ofCluster.join(' && ')) }, runner, from) : {};
 	const deeds = deedsOf(played, isSecret);
 	return {
 		deeds: deeds.length > 0 || end === from ? deeds : waited,
@@ -67,7 +56,7 @@ export function reportInvariant(
 ): TestReport {
 	const { now, before } = runner.snapshots();
 	if (site === undefined || !holds(that, now, before))
-		return reportGoal({ goal: '', that, else: [], withinMs: 0, line }, runner, tried.from);
+		return reportGoal({ goal: '', ...partOf(that), else: [], withinMs: 0, line }, runner, tried.from);
 	const since = (count: 'served' | 'failed'): number =>
 		(now.visitors.at[site]?.[count] ?? 0) - (tried.visitors.at[site]?.[count] ?? 0);
 	const failed = since('failed');
@@ -83,32 +72,24 @@ export function reportInvariant(
 	};
 }
 
-/** Matches the parts that ask whether visitors are being served at the end. */
-const ONGOING = /\bservedFor\(|\bvisitors\b[^&|]*\.(?:failing|streak)\b/;
+const partOf = (that: string): Part => ({ that, reads: parseExpression(that).reads! });
+const conjunctsOf = (node: ASTNode): Part[] =>
+	node.op === '&&' ? node.args.flatMap(conjunctsOf) : [partOf(textOf(node))];
 
-const reads = (part: string, pattern: RegExp): boolean =>
-	pattern.test(part.replace(new RegExp(STRING_LITERAL.source, 'g'), "''"));
+/** Returns true for a part that asks whether visitors are being served at the end. */
+const readsOutage = (part: Reader): boolean =>
+	callsFunction(part, 'servedFor') ||
+	['failing', 'streak'].some((key) => readsField(part, `visitors.${key}`, `visitors.at.*.${key}`));
 
-export const readsVisitors = (part: string): boolean =>
-	reads(part, /\btest\.(?:failed|served)\b/) || reads(part, ONGOING);
+export const readsVisitors = (part: Reader): boolean =>
+	readsField(part, 'test.failed', 'test.served') || readsOutage(part);
 
-function visitorsSighting(parts: readonly string[], { now, view }: Scene): TimedSighting | undefined {
-	const has = (pattern: RegExp): boolean => parts.some((part) => reads(part, pattern));
+function visitorsSighting(parts: readonly Part[], { now, view }: Scene): TimedSighting | undefined {
 	const { served, failed } = now.test;
 	if (!parts.some(readsVisitors)) return undefined;
-	const areFew = served === 0 || has(/\btest\.served\b/);
+	const areFew = served === 0 || parts.some((part) => readsField(part, 'test.served'));
 	if (failed === 0) return areFew ? { sighting: { kind: 'fewVisitors', served }, at: view.now } : undefined;
-	const isOngoing = has(ONGOING) && now.visitors.failing && served > 0;
+	const isOngoing = parts.some(readsOutage) && now.visitors.failing && served > 0;
 	const at = Math.max(...[...view.visitors.values()].map(({ lastFailure }) => lastFailure?.t ?? 0));
 	return { sighting: { kind: 'visitors', failed, total: served + failed, isOngoing }, at };
-}
-
-function stateOf(check: Check, runner: LessonRunner, from: number): Pick<TestReport, 'state'> {
-	const state = endStateOf(check, runner, from);
-	return state ? { state } : {};
-}
-
-function falseConjuncts(that: string, now: Snapshot, before: Snapshot): string[] {
-	const split = (node: ASTNode): string[] => (node.op === '&&' ? node.args.flatMap(split) : [textOf(node)]);
-	return split(parse(that).ast).filter((part) => !holds(part, now, before));
 }

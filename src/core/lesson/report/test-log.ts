@@ -17,6 +17,8 @@ export interface TestedGoal {
 /** What the tests did on one copy of the cluster. */
 export interface Take {
 	runner: LessonRunner;
+	/** True in an incident, where details could point at the cause. */
+	isSecret: boolean;
 	/** The cluster before the first of `events`, if the log keeps it. */
 	start: ClusterView | undefined;
 	managers: string[];
@@ -46,10 +48,11 @@ export class TestLog {
 	/** Starts to listen to a copy, unless it's already the current one. */
 	follow(runner: LessonRunner): void {
 		if (this.takes.at(-1)?.runner === runner) return;
-		const { view, sim } = runner;
+		const { view, sim, lesson } = runner;
 		const leaders = [{ t: -1, seq: 0, machine: view.leader()?.machine }];
 		const events: SeenEvent[] = [];
-		this.takes.push({ runner, start: this.copyView?.(view), managers: view.managers(), events, leaders, goals: [] });
+		const [start, isSecret] = [this.copyView?.(view), lesson.incident !== undefined];
+		this.takes.push({ runner, isSecret, start, managers: view.managers(), events, leaders, goals: [] });
 		sim.trace.listen((event) => {
 			events.push(event.type === 'command' || event.type === 'fault' ? { ...event, isHistory: true } : event);
 			if (!CHANGES_LEADER.includes(event.type)) return;

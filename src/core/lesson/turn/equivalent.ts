@@ -1,6 +1,8 @@
 // Builds CEL expressions that recognize a lesson's command even if the learner spells it differently.
+import { needsManager } from '../../view/needs-manager.ts';
 import type { BlockOf } from '../lesson-types.ts';
 import { matchesProgram } from '../expressions/program-pattern.ts';
+import { parseProgram } from '../script/parse-command.ts';
 import { simpleCommands } from '../script/simple-commands.ts';
 import { dockerCommand, type ProgramFacts } from '../snapshot/programs.ts';
 
@@ -8,8 +10,6 @@ type Program = Pick<ProgramFacts, 'machine' | 'container' | 'name' | 'args'>;
 
 /** Matches helper programs that only feed, filter or wait for a command line's main program. */
 const HELPERS = /^(?:awk|cat|cd|cut|echo|export|grep|head|printf|sed|sleep|sort|tail|true|wc|yes)$/;
-/** Matches commands that have the same effect on any manager. */
-const SWARM_WIDE = /^docker (?:config|network|node|secret|service|stack|swarm join-token)\b/;
 /** Boolean flags that change a command's effect. Programs other than docker have `-f`, too. */
 const SWITCHES = ['--force|-f', '--prune', '--with-registry-auth', '--rollback', '--ingress', '--push'];
 /** Options that are ignored when comparing commands, because they only affect output or timeouts. */
@@ -23,8 +23,6 @@ const INCIDENTAL: readonly [program: RegExp, option: RegExp][] = [
 const ALIASES: Readonly<Record<string, string>> = { 'apt-get': 'apt-get|apt' };
 /** Matches commands that pass everything after the image to the container. */
 const TAKES_IMAGE = /^docker (?:run|create|service create)$/;
-/** Matches the usual options of those commands that take no value. */
-const WITHOUT_VALUE = /^(?:-[diqt]+|--(?:detach|init|quiet|read-only|rm|with-registry-auth)|--[\w-]+=.*)$/;
 /** Matches literal words, which have no shell expansions or pattern syntax. */
 const LITERAL = /^[\w@%+=:,./-]+$/;
 
@@ -68,11 +66,8 @@ function synonymsOf(program: Program): Program[] {
 }
 
 /** Returns true if the program starts containers, and has nothing after the image. */
-function endsWithImage({ name, args }: Program): boolean {
-	let image = 0;
-	while (args[image]?.startsWith('-')) image += WITHOUT_VALUE.test(args[image]!) ? 1 : 2;
-	return TAKES_IMAGE.test(name) && image === args.length - 1;
-}
+const endsWithImage = (program: Program): boolean =>
+	TAKES_IMAGE.test(program.name) && parseProgram(program).operands.length === 1;
 
 /** For a card that pipes a word into `docker secret create`, returns the condition that the secret contains it. */
 function secretConditionsOf({ command }: BlockOf<'command'>): string[] {
@@ -116,5 +111,6 @@ function patternOf({ machine, name, args }: Program): string {
 		const attached = /^-\w$/.test(option) ? [option + value] : [];
 		return [value, `${value}/`, `*=${value}`, `*/${value}`, `*/${value}/`, `*@${value}`, ...attached].join('|');
 	});
-	return [...(SWARM_WIDE.test(name) ? [] : [`${machine}$`]), ALIASES[name] ?? name, ...wanted].join(' ');
+	const isSwarmWide = needsManager(name) || name.startsWith('docker network');
+	return [...(isSwarmWide ? [] : [`${machine}$`]), ALIASES[name] ?? name, ...wanted].join(' ');
 }

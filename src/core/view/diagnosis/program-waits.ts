@@ -1,3 +1,4 @@
+import { needsManager } from '../needs-manager.ts';
 import type { RunningProgram } from '../../trace-events.ts';
 
 /** What a running program waits for. */
@@ -16,7 +17,6 @@ export interface ProgramWait {
 const DOCKER_GROUP =
 	/^(?:buildx|compose|config|container|image|network|node|secret|service|stack|swarm|system|volume)$/;
 const WAITS_FOR_TASKS = /^docker (?:service (?:create|update|scale|rollback)|stack (?:deploy|up))$/;
-const NEEDS_MANAGER = /^docker (?:service|node|stack|secret|config|network|swarm (?:update|join-token|ca))\b/;
 const FILTER = /^(?:cat|grep|sort|wc|head|tail|tee|sed|awk|jq|tr|cut|uniq|xargs|base64)$/;
 /** Options without a value, of docker itself, `docker compose`, `run` and `exec`. */
 const DOCKER_SWITCH =
@@ -54,7 +54,8 @@ function kindOf(name: string, args: readonly string[]): ProgramWait['waitsFor'] 
 	if (name === 'sleep' || name === 'timeout') return 'time';
 	if (/^(?:-?(?:ba)?sh|su|sudo)$/.test(name)) return 'next command';
 	if (WAITS_FOR_TASKS.test(name)) return 'tasks';
-	if (NEEDS_MANAGER.test(name)) return 'manager';
+	// On a manager, even listing networks waits for the leader.
+	if (needsManager(name) || name.startsWith('docker network')) return 'manager';
 	return isAttached(name, args) ? 'container' : 'answer';
 }
 

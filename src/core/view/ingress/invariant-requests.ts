@@ -6,16 +6,22 @@ import { isShownFailing } from '../requests/visitors.ts';
 import { failureOf, portRequests } from './port-requests.ts';
 import { addressOf, standingRequests } from './standing-requests.ts';
 
+/** The parts of a lesson's `Invariant` that say where its requests go. */
+interface Watched {
+	site?: string;
+	reads?: { calls?: readonly string[][]; services?: readonly string[] };
+}
+
 /** Returns true if requests are failing at a lesson's site, or at a port that its condition says a service serves. */
-export function isInvariantInTrouble({ site, that }: { site?: string; that: string }, view: ClusterView): boolean {
-	const ports = [...that.matchAll(/\bserves\([^,()]+, *(\d+)\)/g)].map(([, port]) => port!);
-	const names = that.split(/[^\w-]+/);
+export function isInvariantInTrouble({ site, reads }: Watched, view: ClusterView): boolean {
+	const { calls = [], services: names = [] } = reads ?? {};
+	const ports = calls.flatMap(([name, , port]) => (name === 'serves' && port) || []);
 	return [...(site ? [site] : []), ...ports].some((one) => isSiteInTrouble(one, names, view));
 }
 
 /**
  * Returns true if requests to a site are hanging, or are failing for a reason that's still there.
- * @param names the words in the invariant's condition, which include its services
+ * @param names the services in the invariant's condition
  */
 function isSiteInTrouble(site: string, names: readonly string[], view: ClusterView): boolean {
 	const visitors = view.visitors.get(site);
