@@ -101,6 +101,11 @@ describe('the lint', () => {
 		expect(() => read(goal(that) + card('true'))).not.toThrow();
 	});
 
+	test('only accepts `visitors.sent` in a figure', () => {
+		expect(impossiblePart('visitors.sent > 0')).toContain('no field `sent`');
+		expect(impossiblePart('visitors.sent > 0', true)).toBeUndefined();
+	});
+
 	test('accepts a `wrong` fence without a message', () => {
 		expect(read(fence('wrong', 'mgr1$ true')).steps[0]!.wrongs[0]!.says).toBe('');
 	});

@@ -27,7 +27,7 @@ export function readDefinitions(yaml: unknown, report: (key: string, problem: st
 				const expression = expandDefinitions(source, definitions);
 				const example = substituteParameters(expression, parameters, () => 'time');
 				compileExpression(example);
-				const problem = impossiblePart(example);
+				const problem = impossiblePart(example, true);
 				if (problem) report(key, problem);
 				definitions.set(name, { parameters, expression });
 			} catch (error) {

@@ -22,7 +22,7 @@ export interface ParsedExpression extends Reader {
 export const parseExpression = memoized((expression: string): ParsedExpression => {
 	const walk = new Walk();
 	walk.read(parse(expression).ast, new Map());
-	const lists = Object.entries(walk.reads).filter(([, list]) => list.length > 0);
+	const lists = Object.entries<unknown[]>({ ...walk.reads }).filter(([, list]) => list.length > 0);
 	return { reads: Object.fromEntries(lists.map(([key, list]) => [key, distinct(list)])), impossible: walk.impossible };
 });
 

@@ -55,7 +55,7 @@ export function checkedExpression(
 			`there's a mistake in the expression \`${source}\`: ${withAdvice((error as Error).message, source, names)}`
 		);
 	}
-	const problem = impossiblePart(expression);
+	const problem = impossiblePart(expression, names.length > 0);
 	return problem ? fail(problem) : expression;
 }
 
