@@ -45,8 +45,8 @@ export const LESSON_OPTIONS: readonly OptionRow[] = [
 	{ name: 'seeds', value: 'N', text: 'test, from: run each solution with seeds 1 to N (default 32)' },
 	{ name: 'mutate', text: 'test: also look for needless commands, and for wrong solutions that pass' },
 	{ name: 'curious', text: 'test: also play each step off its path, and check that the page leads back' },
-	{ name: 'plays', value: 'N,…', text: 'test --curious: take these plays instead of 1 to 15. Each has its own seed' },
-	{ name: 'messages', text: 'test: also print what learners read after each `wrong` attempt' },
+	{ name: 'plays', value: 'N,…', text: 'test --curious: take these plays instead of 1 to 16. Each has its own seed' },
+	{ name: 'messages', text: 'test: also print what learners read after each `wrong` attempt, and its rule' },
 	{ name: 'figure', value: 'ID,…', text: 'test: only play these figures' },
 	{ name: 'steps', text: 'test, lint: also print the words, commands and minutes of each step' },
 	{ name: 'verbose', text: 'test: also print what was checked, and how often' },
@@ -157,7 +157,12 @@ async function checkLessons(verb: 'test' | 'lint', paths: readonly string[], opt
 	const reports = ids.flatMap((id) => {
 		const own = lessons.filter((given) => given.id === id);
 		if (verb === 'lint' || mistakes.length > 0) return lintLanguages(own);
-		const tested = testLanguages(own, { seeds: options.count('seeds', SEEDS), ...mutate, ...only });
+		const tested = testLanguages(own, {
+			seeds: options.count('seeds', SEEDS),
+			listsMessages: options.has('messages'),
+			...mutate,
+			...only
+		});
 		if (options.has('mutate') && tested[0]!.problems.length === 0) Object.assign(tested[0]!, testMutants(own[0]!));
 		if (options.has('curious') && !only && tested[0]!.problems.length === 0) addCurious(own[0]!, tested[0]!, plays);
 		return tested;

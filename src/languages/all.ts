@@ -2,10 +2,12 @@ import { CLUSTER_TEXTS } from './narration/cluster-texts.ts';
 import type * as Authoring from './en/authoring.ts';
 import type * as Cluster from './en/cluster.ts';
 import type * as Connect from './en/connect.ts';
+import type * as Diagnosis from './en/diagnosis.ts';
 import type * as Editor from './en/editor.ts';
 import type * as FaultCards from './en/fault-cards.ts';
 import type * as Incident from './en/incident.ts';
 import type * as Observations from './en/observations.ts';
+import type * as Obstacle from './en/obstacle.ts';
 import type * as Page from './en/page.ts';
 import type * as Preview from './en/preview.ts';
 import type * as Report from './en/test-report.ts';
@@ -15,6 +17,8 @@ import { folderOf, LANGUAGES, type Language } from '../core/locale/languages.ts'
 type Texts = typeof Page &
 	typeof Preview &
 	typeof Authoring &
+	typeof Diagnosis &
+	typeof Obstacle &
 	typeof Editor &
 	typeof FaultCards &
 	typeof Incident &
@@ -33,6 +37,8 @@ export async function loadLanguages(): Promise<void> {
 			import(`./${folderOf(language, 'preview.ts')}/preview.ts`),
 			import(`./${folderOf(language, 'authoring.ts')}/authoring.ts`),
 			import(`./${folderOf(language, 'cluster.ts')}/cluster.ts`),
+			import(`./${folderOf(language, 'diagnosis.ts')}/diagnosis.ts`),
+			import(`./${folderOf(language, 'obstacle.ts')}/obstacle.ts`),
 			import(`./${folderOf(language, 'editor.ts')}/editor.ts`),
 			import(`./${folderOf(language, 'fault-cards.ts')}/fault-cards.ts`),
 			import(`./${folderOf(language, 'incident.ts')}/incident.ts`),

@@ -91,7 +91,7 @@ describe("a note's keys", () => {
 		if (obstacle) expect(learner.obstacle()?.kind ?? 'none').toBe(obstacle);
 		if (waitingHelps === undefined) return;
 		expect(openCheck(lesson, index, play.facts)?.noteKind).toBe('waiting');
-		expect(playNow(lookAhead(play.runner, play.machines)) > 0).toBe(waitingHelps);
+		expect(playNow(lookAhead(play.runner, play.machines)).helpsUntil > 0).toBe(waitingHelps);
 	});
 });
 

@@ -258,7 +258,6 @@ export class LessonNavigator {
 			const { clicks } = notes;
 			this.reopen(lesson, session, step);
 			notes.clicks = clicks;
-			notes.restarted[lesson.steps[step]!.id] = true;
 			this.showStep(step, 'replace');
 			return wayBack();
 		});

@@ -2,6 +2,7 @@ import type { BlameTrial } from '../../core/lesson/guide/blame-trial.ts';
 import { isObstacle, type GuideFinding, type Obstacle } from '../../core/lesson/guide/finding.ts';
 import { firstFinding, type Situation } from '../../core/lesson/guide/findings.ts';
 import type { StepFacts } from '../../core/lesson/guide/learner-actions.ts';
+import type { Future } from '../../core/lesson/guide/look-ahead.ts';
 import type { Forecast } from '../../core/lesson/guide/step-diagnosis.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { isFinished } from '../../core/lesson/run/step-state.ts';
@@ -23,6 +24,10 @@ export function presentFacts({ facts }: Session): Session['facts']['present'] & 
 /** The interval at which an idle cluster is diagnosed, in virtual ms. */
 const RECHECK_MS = 2000;
 
+/** Returns true if waiting has done all that it can. A copy's time can be a little off, so a promised goal gets some more. */
+const isOverdue = ({ helpsUntil, reachedAt }: Future, now: number): boolean =>
+	now >= helpsUntil + (reachedAt === undefined ? 0 : RECHECK_MS);
+
 /** Tracks the current step's first finding, and asks copies of the cluster for what it depends on. */
 export class StepHelp {
 	/** True if the step's test has failed on the cluster as it is now. */
@@ -42,7 +47,8 @@ export class StepHelp {
 		if (!lesson || !session || lesson.incident || session.preview) return undefined;
 		if (isFinished(lesson, step, session.facts.presentLesson)) return undefined;
 		const facts = { ...presentFacts(session), events: session.facts.past.events };
-		const obstacles = facts.timeline.commands + facts.timeline.faults > 0 && OBSTACLES.current;
+		const hasActed = facts.timeline.commands + facts.timeline.faults > 0 || facts.lessonState?.steps[step]?.attempts;
+		const obstacles = hasActed && OBSTACLES.current;
 		if (!obstacles) return undefined;
 		return { session, obstacles, forecasts: obstacles.forecastsOf(session), where: [lesson, step, facts] as const };
 	});
@@ -55,19 +61,18 @@ export class StepHelp {
 		return this.doubtsAt === undefined ? undefined : context?.obstacles.lookAheadKey(...context.where);
 	});
 	private readonly isDue = $derived(this.doubtsAt !== undefined && this.now >= this.doubtsAt);
-	private readonly helpsUntil = $derived(
-		this.key === undefined ? undefined : this.context?.forecasts.helpsUntil(this.key)
-	);
+	private readonly future = $derived(this.key === undefined ? undefined : this.context?.forecasts.futureOf(this.key));
+	private readonly helpsUntil = $derived(this.future?.helpsUntil);
 
 	/** True if a look-ahead has shown that waiting brings the open goal closer. */
 	readonly isWorthWaiting = $derived(Number.isFinite(this.helpsUntil) && this.now < this.helpsUntil!);
 	/** True if a look-ahead has shown that waiting doesn't bring the open goal any closer. */
-	readonly isInVain = $derived(this.helpsUntil !== undefined && this.now >= this.helpsUntil);
+	readonly isInVain = $derived(!!this.future && isOverdue(this.future, this.now));
 	private readonly isStuck = $derived(this.isInVain || this.hasFailedTest);
 	/** Virtual time in steps of RECHECK_MS. It reruns the diagnosis, since some problems only count after a while. */
 	private readonly period = $derived(Math.floor(this.now / RECHECK_MS));
 	private readonly ranking = $derived.by(() => {
-		const { context, isStuck, isInVain, period } = this;
+		const { context, isStuck, isInVain, isUnderWay, period } = this;
 		const situation = this.situation();
 		const wanted: { runs?: true; trial?: BlameTrial } = {};
 		if (!context) return { period, wanted, finding: firstFinding({ ...situation, broken: -1 }) };
@@ -85,7 +90,12 @@ export class StepHelp {
 		};
 		const diagnosis = new obstacles.StepDiagnosis(...where, this.position.isSimulated ? forecast : undefined);
 		const broken = diagnosis.isCurrent ? situation.broken : -1;
-		return { period, wanted, finding: firstFinding({ ...situation, broken, isInVain, diagnosis }) };
+		const reachedAt = this.future?.reachedAt;
+		return {
+			period,
+			wanted,
+			finding: firstFinding({ ...situation, broken, isInVain, isUnderWay, reachedAt, diagnosis })
+		};
 	});
 	/** What matters most at present. */
 	readonly finding = $derived<GuideFinding | undefined>(this.ranking.finding);

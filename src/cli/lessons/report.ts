@@ -1,6 +1,8 @@
 import type { Outcome } from '../../core/lesson/figure/figure.ts';
+import type { Rule } from '../../core/lesson/guide/ranking.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { CHECK_IDS, CHECKS, emptyTally, sumOf, type Tally } from './checks.ts';
+import type { Promises } from './curious/curious-learner.ts';
 import type { StepStats } from './lint.ts';
 
 /** What was checked for one lesson in one language, and the problems found. */
@@ -31,6 +33,7 @@ export interface LessonReport {
 	/** Number of steps in which the curious learner couldn't go on, and where the page then had no message. */
 	blocked: number;
 	unexplained: string[];
+	promises?: Promises;
 	covers: string[];
 	/** Errors that fail the lesson, each with its file and line. */
 	problems: string[];
@@ -38,8 +41,8 @@ export interface LessonReport {
 	warnings: string[];
 	/** Notes about read-only or failed commands that the solution doesn't need. They don't fail the lesson. */
 	needless: string[];
-	/** What learners read after each `wrong` attempt, in all languages that this run has checked. '' is no message. */
-	messages: { language: string; line: number; text: string }[];
+	/** What learners read after `wrong` attempts, in all languages that this run has checked. '' is no message. */
+	messages: { language: string; line: number; text: string; rule?: Rule | undefined }[];
 	figures: StepStats[];
 	/** The outcome of each figure, for each of its settings. */
 	results: ({ figure: string; setting: string; seconds: number } & Outcome)[];
@@ -156,7 +159,10 @@ export function renderMessages({ lesson, messages }: LessonReport, located: (tex
 	const languages = messages.map(({ language }) => language);
 	const lines = [...messages]
 		.sort((a, b) => languages.indexOf(a.language) - languages.indexOf(b.language) || a.line - b.line)
-		.map(({ language, line, text }) => `${located(`${lesson}/${language}.md:${line}: ${text || '(no message)'}`)}\n`);
+		.map(({ language, line, text, rule }) => {
+			const message = `${rule ? `(${rule}) ` : ''}${text || '(no message)'}`;
+			return `${located(`${lesson}/${language}.md:${line}: ${message}`)}\n`;
+		});
 	return [...new Set(lines)].join('');
 }
 
@@ -171,10 +177,15 @@ export function renderDetours(reports: readonly LessonReport[], located: (text: 
 	const sum = (key: 'detours' | 'restores' | 'blocked'): number =>
 		reports.reduce((all, report) => all + report[key], 0);
 	const unexplained = reports.flatMap((report) => report.unexplained);
+	const share = (key: keyof Promises): string =>
+		[1, 0].map((i) => reports.reduce((all, { promises }) => all + (promises?.[key][i] ?? 0), 0)).join(' of ');
 	return [
 		...unexplained.map((text) => `No message: ${located(text)}`),
 		`The curious learner took ${counted(sum('detours'), 'detour')}, and the page offered a way back ${counted(sum('restores'), 'time')}.`,
-		`They were blocked in ${counted(sum('blocked'), 'step')}, and got no message in ${unexplained.length} of them.\n`
+		`They were blocked in ${counted(sum('blocked'), 'step')}, and got no message in ${unexplained.length} of them.`,
+		`Nothing new to read after three attempts: ${share('attempts')}.`,
+		`Countdowns that didn't come true: ${share('countdowns')}.`,
+		`Repairs and ways back that didn't help: ${share('waysOut')}.\n`
 	].join('\n');
 }
 

@@ -28,6 +28,8 @@ export interface LessonTestOptions {
 	mutate?: MutationFilter;
 	/** True to skip wrong attempts and alternative solutions, which take most of the time. */
 	isQuick?: boolean;
+	/** True to report the page's message after each wrong attempt. */
+	listsMessages?: boolean;
 	/** If set, only the figures with these IDs are tested. */
 	figures?: readonly string[];
 	/** Creates the `LessonPlay` for the main run, so that the caller can observe it. */
@@ -146,7 +148,7 @@ function addLintResults(lesson: Lesson, report: LessonReport): void {
 function playThrough(
 	lesson: Lesson,
 	report: LessonReport,
-	{ translations = [], mutate, isQuick, begin }: LessonTestOptions
+	{ translations = [], mutate, isQuick, listsMessages, begin }: LessonTestOptions
 ): boolean {
 	const play = begin?.(lesson) ?? new LessonPlay(lesson);
 	lesson.steps.forEach((step, index) => {
@@ -171,7 +173,7 @@ function playThrough(
 		const alternatives = step.solutions.slice(1);
 		report.wrongs += step.wrongs.length;
 		report.alternatives += alternatives.length;
-		for (const nth of isQuick ? [] : step.wrongs.keys()) testWrong(jump(), nth, translations, report);
+		for (const nth of isQuick ? [] : step.wrongs.keys()) testWrong(jump(), nth, translations, report, listsMessages);
 		for (const alternative of isQuick ? [] : alternatives) {
 			report.tally['CI-3']++;
 			const copy = jump();

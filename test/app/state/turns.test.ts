@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { todoText } from '../../../src/app/course/lesson/goals/todo-text.ts';
+import { todoText } from '../../../src/common/step-message.ts';
 import { emptyTally } from '../../../src/cli/lessons/checks.ts';
 import { lintLesson } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';

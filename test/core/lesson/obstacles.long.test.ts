@@ -151,13 +151,13 @@ describe('missing prerequisites of a step', () => {
 describe('waiting', () => {
 	it('helps while replicas are starting', () => {
 		const { runner, machines } = after('scale', 'docker service scale -d web=2');
-		expect(playNow(lookAhead(runner, machines))).toBeGreaterThan(0);
+		expect(playNow(lookAhead(runner, machines)).helpsUntil).toBeGreaterThan(0);
 	});
 
 	it("doesn't help if replicas can't start, so the page offers to rewind to before the cause", () => {
 		const play = after('scale', UNPLACEABLE, 'docker service scale -d web=2');
 		expect(doubtsAt(lesson, 2, play.facts, false)).toBeLessThan(play.world.sim.now + 5000);
-		expect(playNow(lookAhead(play.runner, play.machines))).toBe(0);
+		expect(playNow(lookAhead(play.runner, play.machines)).helpsUntil).toBe(0);
 		expect(obstacleOf(play, true)).toMatchObject({ kind: 'blocking', blame: { input: { text: UNPLACEABLE } } });
 	});
 

@@ -9,7 +9,6 @@ import {
 	readFiles,
 	writtenSince
 } from '../../../src/core/lesson/guide/own-files.ts';
-import { ownStartHelps } from '../../../src/core/lesson/guide/step-start.ts';
 import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
 import { playNow } from '../../../src/core/lesson/run/player.ts';
 import { COURSE, courseLesson } from '../../course/course.ts';
@@ -171,15 +170,6 @@ describe('in the step after one that the learner solved their own way', () => {
 		const ours = TerminalPlay.at(finale, 2);
 		expect(copy(play, ours)).toEqual(['/root/compose.yaml.mine']);
 		expect(read(ours, 'compose.yaml.mine')).toBe(read(play));
-	});
-
-	it("our solution is only offered if their own start doesn't help", () => {
-		expect(ownStartHelps({ kind: 'stuck' }, finale, play.facts, false)).toBe(true);
-		expect(ownStartHelps({ kind: 'stuck' }, finale, play.facts, true)).toBe(false);
-		// The open goal's note doesn't ask for a restart, so it has merely failed to help.
-		expect(ownStartHelps({ kind: 'asked' }, finale, play.facts, true)).toBe(false);
-		expect(ownStartHelps({ kind: 'rewound' }, finale, play.facts, false)).toBe(false);
-		expect(ownStartHelps({ kind: 'stuck' }, finale, play.restartStep().facts, false)).toBe(false);
 	});
 });
 

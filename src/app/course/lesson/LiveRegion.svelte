@@ -7,7 +7,7 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { speech } from '../../ui/dom/speech.svelte.ts';
 	import { faultName } from './commands/fault-name.ts';
-	import { messageHtml } from './goals/message-html.ts';
+	import { messageHtml, moreHelp } from './goals/message-html.ts';
 	import { textContentOf, type Announcer } from './announcer.svelte.ts';
 
 	interface Props {
@@ -18,7 +18,7 @@
 	}
 
 	let { session, announcer, last }: Props = $props();
-	const { settings, lessonNav } = useApp();
+	const { settings, lessonNav, workspace } = useApp();
 	const { guide } = lessonNav;
 	let t = $derived(settings.t);
 	let checks = $derived(checksOf(guide.step));
@@ -78,8 +78,11 @@
 	/** The message below the goals, unless it's read out elsewhere or changes every second. */
 	let missing = $derived.by(() => {
 		const { message } = guide;
-		const isNews = ['note', 'inVain', 'hint', 'card', 'run', 'left'].includes(message?.kind ?? '');
-		return isNews && !session.facts.pastView ? textContentOf(messageHtml(message, session, lessonNav, t.goals)) : '';
+		if (session.facts.pastView) return '';
+		const isNews = ['note', 'inVain', 'hint', 'card', 'open', 'run', 'left'].includes(message?.kind ?? '');
+		const more = moreHelp(message, session, { lessonNav, workspace });
+		const parts = [isNews && messageHtml(message, session, lessonNav, t.goals), more?.html, more && t.goals.moreHelp];
+		return textContentOf(parts.filter(Boolean).join(t.goals.space));
 	});
 	let lastMissing = '';
 	$effect(() => {

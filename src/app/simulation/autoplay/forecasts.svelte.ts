@@ -1,4 +1,5 @@
 import type { BlameTrial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
+import type { Future } from '../../../core/lesson/guide/look-ahead.ts';
 import type { StepRun } from '../../../core/lesson/guide/solution-run.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Session } from '../session/session.svelte.ts';
@@ -9,7 +10,7 @@ import type { Session } from '../session/session.svelte.ts';
  */
 class Forecasts {
 	private solutionRun = $state.raw<{ lesson: Lesson | undefined; steps: readonly StepRun[] }>();
-	private lookAheads = $state.raw<{ initial: Session['initial']; byKey: Readonly<Record<string, number>> }>();
+	private lookAheads = $state.raw<{ initial: Session['initial']; byKey: Readonly<Record<string, Future>> }>();
 	private verdicts = $state.raw<{ initial: Session['initial']; byKey: Readonly<Record<string, Verdict>> }>();
 	private isBusy = $state(false);
 
@@ -21,8 +22,8 @@ class Forecasts {
 		return solutionRun?.lesson === this.session.initial?.lesson ? solutionRun?.steps : undefined;
 	}
 
-	/** Returns the virtual time until which waiting helps, or undefined until `lookAhead` has finished for this key. */
-	helpsUntil(key: string): number | undefined {
+	/** Returns what happens if the learner only waits, or undefined until `lookAhead` has finished for this key. */
+	futureOf(key: string): Future | undefined {
 		return this.known[this.withSaves(key)];
 	}
 
@@ -53,16 +54,17 @@ class Forecasts {
 	}
 
 	lookAhead(key: string): void {
-		if (this.helpsUntil(key) !== undefined) return;
+		if (this.futureOf(key)) return;
 		const { initial } = this.session;
 		const fullKey = this.withSaves(key);
-		this.request(
+		this.request<Future>(
 			() => this.session.call('lookAhead'),
-			(time = Infinity) => (this.lookAheads = { initial, byKey: { ...this.known, [fullKey]: time } })
+			(future = { helpsUntil: Infinity }) =>
+				(this.lookAheads = { initial, byKey: { ...this.known, [fullKey]: future } })
 		);
 	}
 
-	private get known(): Readonly<Record<string, number>> {
+	private get known(): Readonly<Record<string, Future>> {
 		const { lookAheads } = this;
 		return lookAheads && lookAheads.initial === this.session.initial ? lookAheads.byKey : {};
 	}

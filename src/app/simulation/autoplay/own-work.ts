@@ -9,7 +9,7 @@ import {
 	type Disks,
 	type OwnFile
 } from '../../../core/lesson/guide/own-files.ts';
-import { hasTypedBefore, ownStart } from '../../../core/lesson/guide/step-start.ts';
+import { hasTypedBefore, ownStart } from '../../../core/lesson/guide/undoable-action.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Play } from '../../../core/lesson/run/player.ts';
 import { isSameLocation, type FileLocation } from '../../../core/world/file-inputs.ts';

@@ -61,8 +61,6 @@ export class LessonNotes {
 	played = $state<Record<string, true>>({});
 	/** The subset of `played` that the learner chose to skip. */
 	skipped = $state<Record<string, true>>({});
-	/** The IDs of the steps that the learner has taken back to their own start. This isn't saved. */
-	restarted = $state<Record<string, true>>({});
 	/** The index of the cause that the learner chose for an incident, by step ID, or -1 if they skipped the question. */
 	diagnosis = $state<Record<string, number | 'asked'>>({});
 	/** When this practice session began, in milliseconds since 1970. Empty in other sessions. */
@@ -100,7 +98,6 @@ export class LessonNotes {
 		this.typed = undefined;
 		this.queued = {};
 		this.revealed = {};
-		this.restarted = {};
 		this.scroll = 0;
 	}
 

@@ -3,6 +3,7 @@ import type { StackFinding } from '../../../core/docker/compose/check.ts';
 import type { DrillResult } from '../../../core/drill/command.ts';
 import type { BlameTrial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import type { Problem } from '../../../core/view/diagnosis/problem.ts';
+import type { Future } from '../../../core/lesson/guide/look-ahead.ts';
 import type { StepRun } from '../../../core/lesson/guide/solution-run.ts';
 import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import type { FixReport } from '../../../core/lesson/incident/test-fix.ts';
@@ -161,12 +162,12 @@ export class Driver {
 		return runInBackground(this.timeTravel.createFresh(false), runSolutions, this.pacer, this.host);
 	}
 
-	/** Returns the virtual time until which waiting brings the current step's goals closer, or 0 if it doesn't. */
-	async lookAhead(): Promise<number> {
+	/** Finds out on a copy what happens to the open goal if the learner only waits. */
+	async lookAhead(): Promise<Future> {
 		const { lookAheadOnCopy } = await loadTests();
-		const helpsUntil = await lookAheadOnCopy(this.timeTravel.takeCopy(), this.pacer, this.host);
+		const future = await lookAheadOnCopy(this.timeTravel.takeCopy(), this.pacer, this.host);
 		this.timeTravel.follow();
-		return helpsUntil;
+		return future;
 	}
 
 	/** Tries on copies whether one of the learner's inputs keeps them from finishing a step. */

@@ -1,7 +1,7 @@
 // Runs tests, look-aheads and trials on copies of the learner's cluster. This module is loaded on demand.
 import { tryBlame, type BlameTrial, type Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import { tryCauses } from '../../../core/lesson/guide/cause-trial.ts';
-import { lookAhead } from '../../../core/lesson/guide/look-ahead.ts';
+import { lookAhead, type Future } from '../../../core/lesson/guide/look-ahead.ts';
 import { TestLog } from '../../../core/lesson/report/test-log.ts';
 import type { Play } from '../../../core/lesson/run/player.ts';
 import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
@@ -116,7 +116,7 @@ function continueOnCopy<Result>(
 	return runInBackground(copy, fromPresent, pacer, host);
 }
 
-export const lookAheadOnCopy = (copy: WorldInstance, pacer: Pacer, host: Host): Promise<number> =>
+export const lookAheadOnCopy = (copy: WorldInstance, pacer: Pacer, host: Host): Promise<Future> =>
 	continueOnCopy(copy, lookAhead, pacer, host);
 
 const isTooLong = (pacer: Pacer): boolean => pacer.requireWorld().sim.steps > MAX_TRIAL_STEPS;

@@ -1,32 +1,31 @@
 // The curious learner of `lesson test --curious` leaves the path in every step, and then only does what the page says.
-import { pageLanguageOf } from '../../../core/locale/languages.ts';
-import { observationHtml } from '../../../common/goal-note.ts';
-import { tryBlame, type BlameTrial, type Verdict } from '../../../core/lesson/guide/blame-trial.ts';
-import { doubtsAt, lookAheadKey } from '../../../core/lesson/guide/doubts.ts';
-import { isObstacle, type GuideFinding, type Obstacle } from '../../../core/lesson/guide/finding.ts';
-import { findingsIn, firstFinding, type Situation } from '../../../core/lesson/guide/findings.ts';
+import { REPAIR_MS } from '../../../core/lesson/guide/blame-trial.ts';
+import { isObstacle, type Obstacle } from '../../../core/lesson/guide/finding.ts';
+import { findingsIn } from '../../../core/lesson/guide/findings.ts';
 import { learnerActionsIn, matchesAction } from '../../../core/lesson/guide/learner-actions.ts';
-import { leftOver, openCheck } from '../../../core/lesson/guide/left-over.ts';
-import { lookAhead } from '../../../core/lesson/guide/look-ahead.ts';
+import { leftOver } from '../../../core/lesson/guide/left-over.ts';
 import { activityInStep, missingActions } from '../../../core/lesson/guide/missing-actions.ts';
-import { runSolutions, type StepRun } from '../../../core/lesson/guide/solution-run.ts';
-import { ownStartHelps } from '../../../core/lesson/guide/step-start.ts';
-import { waitsIn } from '../../../core/lesson/guide/waits.ts';
-import { solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { playNow } from '../../../core/lesson/run/player.ts';
-import type { CheckState } from '../../../core/lesson/run/runner.ts';
-import { brokenInvariant, isDown, noteKey } from '../../../core/lesson/run/step-state.ts';
+import { formatAction, solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import { createRng } from '../../../core/sim/rng.ts';
-import type { Recording } from '../../../core/world/recording.ts';
-import { textsIn } from '../../../languages/all.ts';
-import { formatProblem, htmlToText } from '../lint.ts';
-import { LessonPlay } from '../play.ts';
+import { formatProblem } from '../lint.ts';
+import { PageReader } from '../page-reader.ts';
+import type { LessonPlay } from '../play.ts';
 import type { LessonReport } from '../report.ts';
-import { situationOf } from '../situation.ts';
 import { CURIOUS_PLAYS, detourOf, kindOfDetour, type Detour } from './detours.ts';
 import { TerminalPlay } from './terminal-play.ts';
 
 const ALL_PLAYS = Array.from({ length: CURIOUS_PLAYS }, (_, i) => i + 1);
+
+/** How often the page's help was put to the test, and how often it failed. */
+export interface Promises {
+	/** Three wrong attempts in a row. They fail if there's nothing new to read after the first. */
+	attempts: [tried: number, failed: number];
+	countdowns: [shown: number, failed: number];
+	/** Repairs, ways back and restarts that the page has recommended. */
+	waysOut: [taken: number, failed: number];
+}
+
+export const noPromises = (): Promises => ({ attempts: [0, 0], countdowns: [0, 0], waysOut: [0, 0] });
 
 export interface CuriousReport {
 	/** The number of steps in which the learner left the path. */
@@ -40,13 +39,10 @@ export interface CuriousReport {
 	blocked: number;
 	/** Those of them in which the page gave neither a reason nor a next card. */
 	unexplained: string[];
+	promises: Promises;
 	problems: string[];
 }
 
-/** The longest time for which a note may ask for patience although waiting doesn't help, in virtual ms. */
-const IN_VAIN_MS = 30_000;
-/** How long the learner waits for something that the page can't rule out, in virtual ms. */
-const PATIENCE_MS = 300_000;
 /** How often the learner goes back within one step before we assume that they're going in circles. */
 const MAX_RESTORES = 4;
 /** How often the learner goes through a step's solution again before they give up. */
@@ -78,11 +74,12 @@ export function testCurious(
 		repairs: 0,
 		blocked: 0,
 		unexplained: [],
+		promises: noPromises(),
 		problems: []
 	};
 	if (lesson.project || lesson.incident || lesson.isEssay) return report;
 	for (const number of plays) {
-		const learner = new CuriousLearner(TerminalPlay.at(lesson, 0), observer);
+		const learner = new CuriousLearner(TerminalPlay.at(lesson, 0), observer, report.promises);
 		const taken: string[] = [];
 		for (const [index, step] of lesson.steps.entries()) {
 			const rng = createRng(`${lesson.id} ${step.id}`);
@@ -108,6 +105,7 @@ export function testCurious(
 				);
 		}
 		report.blames += learner.blames;
+		report.promises.countdowns[0] += learner.countdowns.shown;
 		for (const kind of learner.restores) report.obstacles[kind] = (report.obstacles[kind] ?? 0) + 1;
 	}
 	return report;
@@ -115,7 +113,8 @@ export function testCurious(
 
 /** Runs some plays, or else one round of them, and adds their results to a lesson's report. */
 export function addCurious(lesson: Lesson, report: LessonReport, plays?: readonly number[]): void {
-	const { detours, obstacles, blocked, unexplained, problems } = testCurious(lesson, plays);
+	const { detours, obstacles, blocked, unexplained, promises, problems } = testCurious(lesson, plays);
+	report.promises = promises;
 	report.blocked = blocked;
 	report.unexplained = unexplained;
 	report.detours = detours;
@@ -123,56 +122,26 @@ export function addCurious(lesson: Lesson, report: LessonReport, plays?: readonl
 	report.problems.push(...problems);
 }
 
-const solutionRuns = new WeakMap<Lesson, StepRun[]>();
-
-function runsOf(lesson: Lesson): StepRun[] {
-	if (!solutionRuns.has(lesson)) {
-		const { runner, machines } = new LessonPlay(lesson);
-		solutionRuns.set(lesson, playNow(runSolutions(runner, machines)));
-	}
-	return solutionRuns.get(lesson)!;
-}
-
-export class CuriousLearner {
-	play!: TerminalPlay;
-	/** The keys of the look-aheads that have ended without reaching the goal. */
-	private readonly inVain = new Set<string>();
-	private readonly verdicts = new Map<string, Verdict>();
-	/** The indexes of the steps that the learner has taken back to their own start. */
-	private readonly restarted = new Set<number>();
-	/** The indexes of the steps whose hints the learner has opened. */
-	private readonly hinted = new Set<number>();
-	private hasFailedTest = false;
-	/** How often the learner has gone back to before a blamed input. */
+export class CuriousLearner extends PageReader<TerminalPlay> {
+	/** How often the learner has repaired a blamed input, or gone back to before it. */
 	blames = 0;
 	/** Whether the page had a message when the learner first couldn't go on in their last step. */
 	firstStop: 'explained' | 'unexplained' | undefined;
-
-	/** The kind of each obstacle whose button the learner has pressed. */
+	/** The kind of each obstacle whose card or button the learner has pressed. */
 	readonly restores: Obstacle['kind'][] = [];
 
 	constructor(
 		play: TerminalPlay,
-		private readonly observer: Observer = {}
+		private readonly observer: Observer = {},
+		private readonly promises = noPromises()
 	) {
-		this.use(play);
+		super(play);
+		observer.begin?.(play);
 	}
 
-	private get lesson(): Lesson {
-		return this.play.lesson;
-	}
-
-	/** Continues in another simulation. */
-	use(play: TerminalPlay): void {
-		this.play = play;
-		this.inVain.clear();
-		this.hasFailedTest = false;
-		this.verdicts.clear();
+	override use(play: TerminalPlay): void {
+		super.use(play);
 		this.observer.begin?.(play);
-	}
-
-	private get index(): number {
-		return this.play.runner.state.current;
 	}
 
 	/** Takes the detour, and follows the page until the next step begins. */
@@ -182,13 +151,16 @@ export class CuriousLearner {
 		const start = this.play.world.sim.now;
 		this.firstStop = undefined;
 		if (!this.obstacle()) this.act(detour.actions);
+		if (detour.again) this.insist(detour.again);
 		const repairs = learnerActionsIn(this.play.facts.timeline.moments, this.play.world.view.commands).filter(
 			(one) => one.t >= start && detour.repair?.some((action) => matchesAction(one, action))
 		);
 		let cards = detour.rest;
-		let undone: string | undefined;
+		/** The last way out that the learner has taken in this step. */
+		let wayOut: string | undefined;
 		for (let restores = 0, retries = 0; this.index <= target;) {
-			const obstacle = this.read(cards.length > 0) ?? (retries === MAX_RETRIES ? this.restartAfterTest() : undefined);
+			if (cards.length === 0) this.waitAsTold();
+			const obstacle = this.obstacle() ?? (retries === MAX_RETRIES ? this.restartAfterTest() : undefined);
 			const solution = solutionOf(this.play.runner.step);
 			if (obstacle ? obstacle.kind !== 'later' : cards.length === 0 && !this.canLeave()) this.recordStop();
 			if (obstacle) {
@@ -197,12 +169,10 @@ export class CuriousLearner {
 					throw new Stuck(`is told to undo \`${blame.input.text}\`, although nothing is wrong.`);
 				if (blame && restores === 0 && blame.input.t === repairs[0]?.t)
 					throw new Stuck(`is told to undo the repair \`${blame.input.text}\`.`);
-				if (undone !== undefined && kind !== 'later')
-					throw new Stuck(`goes back to before \`${undone}\`, but the solution doesn't work there: ${this.note()}`);
-				if (++restores > MAX_RESTORES) throw new Stuck(`keeps going back, and reads: ${this.note()}`);
-				this.restore(obstacle);
+				if (wayOut !== undefined && kind !== 'later') throw this.giveUp(wayOut);
+				if (++restores > MAX_RESTORES) throw new Stuck(`keeps going back, and reads: ${this.message()}`);
+				wayOut = this.restore(obstacle);
 				const { world, runner } = this.play;
-				undone = blame?.input.text;
 				[cards, retries] = [missingActions(runner.step, activityInStep(world.view, world.sim.trace.retained)), 0];
 			} else if (this.canLeave() && (cards.length === 0 || this.play.runner.state.steps[this.index]!.wasAhead)) {
 				this.observer.complete?.(this.play);
@@ -216,8 +186,40 @@ export class CuriousLearner {
 					throw new Stuck(`doesn't reach a goal, and reads: ${this.note()}`);
 				// The goals say that something is missing, so go through the step again.
 				cards = solution;
-			} else throw new Stuck(`gets no further, and reads: ${this.note()}`);
+			} else throw this.giveUp(wayOut);
 		}
+	}
+
+	/** Makes more wrong attempts. After the third, the page must have said something that it didn't after the first. */
+	private insist(attempts: readonly (readonly Action[])[]): void {
+		const messages: string[] = [];
+		for (const actions of [[], ...attempts]) {
+			this.act(actions);
+			this.waitAsTold();
+			if (this.canLeave() || this.finding()?.kind === 'onPath') return;
+			messages.push(this.message());
+		}
+		this.promises.attempts[0]++;
+		if (messages.some((text) => text !== '' && text !== messages[0])) return;
+		this.promises.attempts[1]++;
+		throw new Stuck(`has nothing new to read after three attempts: ${messages[0]! || 'nothing'}`);
+	}
+
+	private waitAsTold(): void {
+		const before = this.countdowns.false;
+		this.wait();
+		if (this.waitedInVain !== undefined)
+			throw new Stuck(`waits in vain for ${Math.round(this.waitedInVain / 1000)} s, and reads: ${this.note()}`);
+		if (this.countdowns.false === before) return;
+		this.promises.countdowns[1]++;
+		throw new Stuck(`waits for a countdown that doesn't come true, and then reads: ${this.message()}`);
+	}
+
+	private giveUp(wayOut: string | undefined): Stuck {
+		const reads = this.message() || 'nothing';
+		if (wayOut === undefined) return new Stuck(`gets no further, and reads: ${reads}`);
+		this.promises.waysOut[1]++;
+		return new Stuck(`${wayOut}, but the solution doesn't work then, and reads: ${reads}`);
 	}
 
 	private recordStop(): void {
@@ -234,14 +236,8 @@ export class CuriousLearner {
 	}
 
 	private act(actions: readonly Action[]): void {
-		this.hasFailedTest = false;
+		if (actions.length > 0) this.hasFailedTest = false;
 		this.play.type(actions);
-	}
-
-	private canLeave(): boolean {
-		const state = this.play.runner.state.steps[this.index]!;
-		const isUp = !isDown(state) && state.testRound === undefined;
-		return state.done && isUp && leftOver(this.lesson, this.index, this.play.facts).undone.length === 0;
 	}
 
 	/** Accepts the page's offer to run what's left, and clicks Next. Returns false in the last step. */
@@ -254,112 +250,29 @@ export class CuriousLearner {
 		return true;
 	}
 
-	private restore(obstacle: Obstacle): void {
+	/** Presses an obstacle's card or button, and returns what that was. */
+	private restore({ kind, repair, blame, restart }: Obstacle): string {
 		const { play, lesson, index } = this;
-		const { kind, blame } = obstacle;
+		if (!repair && !blame && !restart) throw new Stuck(`is offered no way out, and reads: ${this.message()}`);
 		this.restores.push(kind);
-		if (blame) {
-			// A learner who is told to check their files takes their edits back.
-			this.use(blame.isInFiles ? play.undo(blame.backTo) : play.goBack(blame.backTo));
-			this.blames++;
-			this.play.enter(blame.step);
-		} else if (ownStartHelps(obstacle, lesson, play.facts, this.restarted.has(index))) {
-			this.restarted.add(index);
-			this.use(play.restartStep());
-		} else this.use(TerminalPlay.at(lesson, index));
-	}
-
-	private get situation(): Situation {
-		const { play, hasFailedTest } = this;
-		const where = [this.lesson, this.index, play.facts] as const;
-		const isInVain = doubtsAt(...where, false) !== undefined && this.inVain.has(lookAheadKey(...where));
-		const situation = situationOf(play, {
-			isInVain: isInVain || hasFailedTest,
-			runs: () => runsOf(this.lesson),
-			verdictOf: (trial) => this.verdictOf(trial)
-		});
-		const broken = (hasFailedTest ? play.failure?.invariant : undefined) ?? situation.broken;
-		return { ...situation, broken, hasFailedTest, isInVain, hintsOpened: this.hinted.has(this.index) ? Infinity : 0 };
-	}
-
-	/** Returns the message that the page shows once its copies have finished. */
-	finding(): GuideFinding | undefined {
-		return firstFinding(this.situation);
-	}
-
-	/** Returns that message if it offers a way back. A hint only leads to the solution, so it's opened on the way. */
-	obstacle(): Obstacle | undefined {
-		const finding = this.finding();
-		if (finding?.kind !== 'hint') return isObstacle(finding) ? finding : undefined;
-		this.hinted.add(this.index);
-		return this.obstacle();
+		this.promises.waysOut[0]++;
+		if (blame) this.blames++;
+		if (repair) {
+			this.act([repair, { type: 'wait', ms: REPAIR_MS }]);
+			return `runs the repair \`${formatAction(repair)}\``;
+		}
+		if (!blame) {
+			this.use(restart === 'own' ? play.restartStep() : TerminalPlay.at(lesson, index));
+			return 'restarts the step';
+		}
+		// A learner who is told to check their files takes their edits back.
+		this.use(blame.isInFiles ? play.undo(blame.backTo) : play.goBack(blame.backTo));
+		this.play.enter(blame.step);
+		return `goes back to before \`${blame.input.text}\``;
 	}
 
 	/** A failed test's button shows the test, so a learner whose test keeps failing restarts from the "Stuck?" menu. */
 	private restartAfterTest(): Obstacle | undefined {
 		return this.hasFailedTest ? [...findingsIn(this.situation)].find(isObstacle) : undefined;
-	}
-
-	private verdictOf(trial: BlameTrial): Verdict {
-		const key = JSON.stringify(trial);
-		const copyWorld = (recording: Recording): LessonPlay => new LessonPlay(this.lesson, recording);
-		if (!this.verdicts.has(key)) this.verdicts.set(key, playNow(tryBlame(trial, this.play.copy(), copyWorld)));
-		return this.verdicts.get(key)!;
-	}
-
-	private get check(): CheckState | undefined {
-		return openCheck(this.lesson, this.index, this.play.facts);
-	}
-
-	/** Returns the note below the open goal. */
-	note(): string {
-		const { say = '', found } = this.check ?? {};
-		const own = say || observationHtml(found, textsIn(pageLanguageOf(this.lesson.language)).observations);
-		return htmlToText(this.play.failure?.say ?? own) || 'nothing';
-	}
-
-	/**
-	 * Reads the goals, and waits for as long as the page says that this may help.
-	 * @param hasCards true if the learner has more to do, and so doesn't wait
-	 */
-	read(hasCards: boolean): Obstacle | undefined {
-		const { play, lesson, index } = this;
-		const { world, runner } = play;
-		const state = runner.state.steps[index]!;
-		let [say, since] = [noteKey(this.check), world.sim.now];
-		for (;;) {
-			const obstacle = this.obstacle();
-			if (obstacle || hasCards || this.canLeave() || this.hasFailedTest) return obstacle;
-			if (state.testRound !== undefined) {
-				this.hasFailedTest = !play.untilDone();
-				continue;
-			}
-			if (isDown(state) && brokenInvariant(state) < 0) {
-				play.until(() => false, 1000);
-				continue;
-			}
-			if (noteKey(this.check) !== say) [say, since] = [noteKey(this.check), world.sim.now];
-			const isAskedToWait = this.check?.noteKind === 'waiting';
-			const waited = world.sim.now - since;
-			const { isUnderWay } = waitsIn(world);
-			const doubts = doubtsAt(lesson, index, play.facts, isUnderWay);
-			const key = lookAheadKey(lesson, index, play.facts);
-			if (doubts !== undefined && this.inVain.has(key)) return undefined;
-			if (doubts !== undefined && world.sim.now >= doubts) {
-				// The page looks ahead on a copy. An idle learner sees the same future, so no copy is needed here.
-				const helpsUntil = playNow(lookAhead(runner, play.machines));
-				if (helpsUntil === 0 && isAskedToWait && waited > IN_VAIN_MS) throw this.waitedInVain(waited);
-				this.inVain.add(key);
-			} else if (doubts === undefined && !isUnderWay && !state.checks.some(({ waitsUntil }) => waitsUntil)) {
-				return undefined;
-			} else if (waited > PATIENCE_MS) {
-				if (isAskedToWait) throw this.waitedInVain(waited);
-				return undefined;
-			} else play.until(() => false, 1000);
-		}
-	}
-
-	private waitedInVain(ms: number): Stuck {
-		return new Stuck(`waits in vain for ${Math.round(ms / 1000)} s, and reads: ${this.note()}`);
 	}
 }

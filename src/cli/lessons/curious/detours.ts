@@ -13,6 +13,8 @@ export interface Detour {
 	name: string;
 	/** What the learner does before they first read the goals. */
 	actions: readonly Action[];
+	/** Further wrong attempts. The learner reads the page before each. */
+	again?: readonly (readonly Action[])[];
 	/** The part of the solution that they still have to do afterwards, unless the page says something else. */
 	rest: readonly Action[];
 	/** Actions of the next step that they run before clicking Next. */
@@ -82,6 +84,23 @@ function creationsIn({ lesson, index, view }: Situation): { create: Action; remo
 			return text ? { create, remove: { ...create, text } } : [];
 		});
 }
+
+/** Changes one of a command's numbers, or else mistypes its last word. */
+function varied(action: Action, rng: Rng): Action {
+	if (action.type !== 'command' || action.text.includes('\n')) return action;
+	const number = pick([...action.text.matchAll(/(?<=[ =])\d+(?= |$)/g)], rng);
+	if (!number) return { ...action, text: `${action.text}x` };
+	const [before, after] = [action.text.slice(0, number.index), action.text.slice(number.index + number[0].length)];
+	return { ...action, text: `${before}${Number(number[0]) + 1 + rng.int(3)}${after}` };
+}
+
+/** Follows the solution up to one of its commands, and gets that wrong. */
+const garble: DetourFactory = (solution, { rng }) => {
+	const at = pick(cardsIn(solution), rng) ?? -1;
+	if (solution[at]?.type !== 'command') return undefined;
+	const typed = varied(solution[at], rng);
+	return { name: `types ${quoted(typed)}`, actions: [...solution.slice(0, at), typed], rest: solution.slice(at) };
+};
 
 const DETOURS = {
 	ahead(solution, { lesson, index }) {
@@ -176,6 +195,25 @@ const DISORDERS = {
 			actions,
 			rest: []
 		};
+	},
+	insist(solution, situation) {
+		const { rng } = situation;
+		const kinds: DetourFactory[] = [DETOURS.wrong, DETOURS.wrong, DETOURS.typo, DETOURS.omit, garble];
+		const attempt = (): Detour | undefined =>
+			pick(
+				kinds.flatMap((kind) => kind(solution, situation) ?? []),
+				rng
+			);
+		const [first, ...others] = [attempt(), attempt(), attempt()];
+		const lastOf = (detour: Detour | undefined): Action[] =>
+			detour?.actions.filter(({ type }) => type !== 'wait').slice(-1) ?? [];
+		const [last] = lastOf(first);
+		if (!first || !last) return undefined;
+		// Each further attempt repeats the first, takes another one's last command, or varies a word.
+		const again = others.map((other) => pick([[last], [last], lastOf(other), [varied(last, rng)]], rng)!);
+		if (again.some((actions) => actions.length === 0)) return undefined;
+		const name = `${first.name}, and then tries ${again.flat().map(quoted).join(' and ')}`;
+		return { name, actions: first.actions, again, rest: solution };
 	}
 } satisfies Record<string, DetourFactory>;
 

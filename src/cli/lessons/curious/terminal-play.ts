@@ -1,7 +1,6 @@
 import { environmentBefore } from '../../../core/lesson/guide/missing-actions.ts';
 import { readFiles, saveAgain, writtenSince } from '../../../core/lesson/guide/own-files.ts';
-import { hasTypedBefore, ownStart } from '../../../core/lesson/guide/step-start.ts';
-import { lastUndoableAction, rewoundTo } from '../../../core/lesson/guide/undoable-action.ts';
+import { hasTypedBefore, lastUndoableAction, ownStart, rewoundTo } from '../../../core/lesson/guide/undoable-action.ts';
 import { waitsIn } from '../../../core/lesson/guide/waits.ts';
 import type { Action, Lesson, LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import { COMMAND_LIMIT_MS, playActions, playNow, TIMED_OUT, type Play } from '../../../core/lesson/run/player.ts';

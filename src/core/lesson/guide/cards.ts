@@ -37,7 +37,7 @@ function isShut({ awaited }: Gate, step: Step, state: StepState): boolean {
 	}
 }
 
-function shows(block: Block, action: Action): boolean {
+export function showsAction(block: Block, action: Action): boolean {
 	if (block.type === 'fault') return block.text === faultOf(action);
 	if (block.type !== 'command' || action.type !== 'command') return false;
 	return block.command.text === action.text && block.command.node === action.node;
@@ -53,14 +53,14 @@ function firstUntried(step: Step, index: number, facts: StepFacts) {
 	const history = historyIn(index, facts);
 	const { done } = compareWithSolution(solution, history);
 	if (isLastDueAgain(step, history)) done[solution.findLastIndex((action) => !isOptional(step, action))] = undefined;
-	const hasCard = (action: Action): boolean => step.blocks.some((block) => shows(block, action));
+	const hasCard = (action: Action): boolean => step.blocks.some((block) => showsAction(block, action));
 	const at = solution.findIndex((action, i) => !done[i] && !isOptional(step, action) && hasCard(action));
 	const action = solution[at];
 	if (!state || !action) return undefined;
 	const visible = step.blocks.slice(0, step.gates?.find((gate) => isShut(gate, step, state))?.from);
-	const cards = visible.filter((block) => shows(block, action));
+	const cards = visible.filter((block) => showsAction(block, action));
 	// A command that the step repeats has one card for each time.
-	const card = cards[solution.slice(0, at).filter((earlier) => cards.some((one) => shows(one, earlier))).length];
+	const card = cards[solution.slice(0, at).filter((earlier) => cards.some((one) => showsAction(one, earlier))).length];
 	return card && { action, card, isSkipped: done.slice(at).some(Boolean) };
 }
 

@@ -16,13 +16,16 @@ const BUSY_MS = 15_000;
 export function doubtsAt(lesson: Lesson, index: number, facts: StepFacts, isUnderWay: boolean): number | undefined {
 	const state = facts.lessonState?.steps[index];
 	const goal = openGoal(lesson, index, facts);
-	if (!state?.tried || goal === undefined || lesson.incident || facts.lessonState?.current !== index) return undefined;
+	if (!state || goal === undefined || lesson.incident || facts.lessonState?.current !== index) return undefined;
 	const check = state.checks[goal]!;
+	// A countdown is only shown once a copy has confirmed it.
+	if (check.waitsUntil) return 0;
+	if (!state.tried) return undefined;
 	const actions = learnerActionsIn(facts.timeline.moments, facts.cluster.commands);
 	const progress = progressIn(lesson, facts);
-	if (check.waitsUntil || !(check.noteKind === 'waiting' || progress[index]!.isAttempted)) return undefined;
+	if (!(check.noteKind === 'waiting' || progress[index]!.isAttempted || state.repeats)) return undefined;
 	const last = Math.max(state.enteredAt, ...actions.map(({ t, command }) => Math.max(t, command?.endedAt ?? 0)));
-	if (progress.some(({ own }) => own.length > 0)) return last + (isUnderWay ? BUSY_MS : QUIET_MS);
+	if (state.repeats || progress.some(({ own }) => own.length > 0)) return last + (isUnderWay ? BUSY_MS : QUIET_MS);
 	// Looking ahead is expensive, so trust the solution's timing as long as the learner has only followed it.
 	const expected = progress[index]!.isInOrder ? waitsUntil(lesson.steps[index]!, index, facts) : 0;
 	return isUnderWay ? undefined : Math.max(last + QUIET_MS, expected);

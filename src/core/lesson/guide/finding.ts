@@ -1,7 +1,8 @@
-// What the page can say below a step's goals, as plain data. `findings.ts` ranks these.
+// What the page can say below a step's goals, as plain data. `findings.ts` picks one.
 import type { CommandView } from '../../view/cluster.ts';
 import type { Problem, UserInput } from '../../view/diagnosis/problem.ts';
 import type { Action } from '../lesson-types.ts';
+import type { Rule } from './ranking.ts';
 
 /** An input that a trial has found guilty. */
 export interface Blame {
@@ -14,9 +15,12 @@ export interface Blame {
 	step: number;
 }
 
+/** Where a restart leads: to the learner's own start of the step, or to the end of our solutions to the earlier steps. */
+export type Restart = 'own' | 'ours';
+
 const OBSTACLE_KINDS = ['broken', 'blocking', 'later', 'suspected', 'asked', 'rewound', 'stuck'] as const;
 
-/** A finding whose button goes back: to before the blamed input, or else to the start of the step. */
+/** Something in the learner's way. It offers the first of `repair`, `blame` and `restart`, which has worked on a copy. */
 export interface Obstacle {
 	/**
 	 * - 'broken': one of the lesson's invariants is broken.
@@ -30,11 +34,13 @@ export interface Obstacle {
 	/** The index of the broken invariant. */
 	invariant?: number;
 	problem?: Problem;
+	repair?: Action;
 	blame?: Blame;
+	restart?: Restart;
 	/** True if the open goal's note describes the mistake, in place of `problem`. */
 	isInNote?: true;
-	/** True while the trial that may add `blame` is still running. */
-	isPending?: true;
+	/** True if the last attempt has failed. The open goal's note is about that, and comes first. */
+	hasError?: true;
 }
 
 /** Something that the learner can still do or wait for in a step, apart from reaching its goals. */
@@ -44,31 +50,36 @@ export type Todo =
 	| { kind: 'run' | 'left'; action: Action }
 	| { kind: 'running'; command: CommandView };
 
-export type GuideFinding =
+export type Message =
 	| Obstacle
 	| Todo
 	/** The step's test has failed. */
 	| { kind: 'test' }
-	/** The open goal is true, and has to stay so until a virtual time. */
+	/** The open goal only needs time, and a copy has reached it at a virtual time. */
 	| { kind: 'countdown'; until: number }
 	/** The open goal's note: the author's, or else the engine's. With `isOnPath`, the next card is what it asks for. */
 	| { kind: 'note'; isOnPath?: true }
 	/** The learner has been waiting for nothing. `card` and `hint` also say what would help. */
 	| { kind: 'inVain' | 'hint' }
 	| { kind: 'card'; action: Action }
+	/** The learner has tried more than once, and there's no note. */
+	| { kind: 'open' }
 	/** The learner is following the cards. `action` is the next one, if there's anything to say at all. */
 	| { kind: 'onPath'; action?: Action }
 	| { kind: 'done' };
 
-export const isObstacle = (finding: GuideFinding | undefined): finding is Obstacle =>
+/** `isRepeated` is set if the message has survived another attempt. It then gets the goal's false part, and an offer. */
+export type GuideFinding = Message & { rule: Rule; isRepeated?: true };
+
+export const isObstacle = <One extends Message>(finding: One | undefined): finding is One & Obstacle =>
 	OBSTACLE_KINDS.some((kind) => kind === finding?.kind);
 
 /** Returns true for a sentence that says why the open goal isn't reached, or what to do about that. */
-export const isAboutGoal = (finding: GuideFinding | undefined): boolean =>
-	['countdown', 'note', 'inVain', 'hint', 'card'].includes(finding?.kind ?? '');
+export const isAboutGoal = (finding: Message | undefined): boolean =>
+	['countdown', 'note', 'inVain', 'hint', 'card', 'open'].includes(finding?.kind ?? '');
 
 /** Returns true if a finding leaves room to name the next card, which would otherwise be a second piece of advice. */
-export function allowsNextCard(finding: GuideFinding | undefined): boolean {
+export function allowsNextCard(finding: Message | undefined): boolean {
 	if (finding?.kind === 'note') return finding.isOnPath ?? false;
 	return !(isObstacle(finding) || isAboutGoal(finding) || finding?.kind === 'test');
 }

@@ -145,10 +145,6 @@ export interface StepProgress {
 	isAttempted: boolean;
 	/** True if the commands and faults that have been tried were in the solution's order. */
 	isInOrder: boolean;
-	/** True if a command or fault of the solution has been tried again. */
-	isRetried: boolean;
-	/** The virtual time at which a command or fault of the solution was last tried, or -1. */
-	lastTriedAt: number;
 }
 
 /** Returns true if the step shows the action on a card that is marked as optional. */
@@ -202,9 +198,7 @@ export function progressIn({ steps }: Lesson, { cluster, timeline }: StepFacts):
 				history.length > 0 &&
 				done.length > 0 &&
 				done.every((one, i) => isTried(one, i) || history.some((other) => hasAttempted(other, solution[i]!))),
-			isInOrder: times.every((t, i) => t >= (times[i - 1] ?? 0)),
-			isRetried: following.length > times.length,
-			lastTriedAt: following.at(-1)?.t ?? -1
+			isInOrder: times.every((t, i) => t >= (times[i - 1] ?? 0))
 		};
 	});
 }

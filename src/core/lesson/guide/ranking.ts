@@ -50,9 +50,8 @@ export const RANKING = [
 	'openQuestion',
 	// Trying again or waiting hasn't helped.
 	'cardInsteadOfWaiting',
-	'deadEnd',
-	'repeatedMessage',
 	'hintInsteadOfWaiting',
+	'deadEnd',
 	'waitingInVain',
 	// The goal is simply still open. An author's `note` has a `when`, and a `generalNote` has none.
 	'countdown',
@@ -61,6 +60,7 @@ export const RANKING = [
 	...SLIP_RULES,
 	'cardsBeingFollowed',
 	'falsePart',
+	'repeatedSilence',
 	// The goals are reached.
 	'remainingWork',
 	'completion'

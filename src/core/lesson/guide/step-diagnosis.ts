@@ -1,8 +1,9 @@
 // Answers the questions of `findings.ts` that take the learner's history, or a trial on a copy of the cluster.
-import { isOneOf, OUTAGES, rootOf, type UserInput } from '../../view/diagnosis/problem.ts';
+import { factKey, isOneOf, OUTAGES, rootOf, type UserInput } from '../../view/diagnosis/problem.ts';
 import { isAside, NO_SUBJECT } from '../../view/subject.ts';
 import { isRepair } from '../../view/text/faults.ts';
-import { checksOf, type Action, type Lesson } from '../lesson-types.ts';
+import { canCompare } from '../compare/can-compare.ts';
+import { checksOf, formatAction, type Action, type Lesson } from '../lesson-types.ts';
 import type { StepState } from '../run/runner.ts';
 import { hasMovedOn } from '../run/step-state.ts';
 import { MAX_SUSPECTS, type BlameTrial, type Verdict } from './blame-trial.ts';
@@ -21,6 +22,7 @@ import type { Blame, Obstacle } from './finding.ts';
 import { learnerActionsIn, mayChange, progressIn, type TracedFacts } from './learner-actions.ts';
 import { openCheck, openGoal } from './left-over.ts';
 import { isAbout, isNeededLater, lossKey } from './needs.ts';
+import { repairFor } from './repairs.ts';
 import type { StepRun } from './solution-run.ts';
 
 /** What copies of the cluster have shown. A function returns undefined until its copy has finished. */
@@ -32,6 +34,12 @@ export interface Forecast {
 	isInVain: boolean;
 }
 
+type WayOut = Pick<Obstacle, 'problem' | 'repair' | 'blame' | 'restart'>;
+type TrialOptions = Pick<BlameTrial, 'invariant' | 'mattersAnyway' | 'mayRestart'>;
+
+/** The most repairs that a trial tries. Each takes a replay of the lesson so far. */
+const MAX_REPAIRS = 3;
+
 function once<Value>(compute: () => Value): () => Value {
 	let result: { value: Value } | undefined;
 	return () => (result ??= { value: compute() }).value;
@@ -39,8 +47,9 @@ function once<Value>(compute: () => Value): () => Value {
 
 /** Describes one moment of a step. It keeps its answers, so create another one when the facts change. */
 export class StepDiagnosis {
-	/** True if a trial is still running. Nothing else offers a way back until then, because its verdict ranks higher. */
 	private isAwaitingVerdict = false;
+	/** True if the last trial couldn't finish the step from the present. */
+	private isBlocked = false;
 
 	/** @param forecast omitted if the cluster can't be copied. Nothing is then blamed, and no way back is offered. */
 	constructor(
@@ -60,27 +69,38 @@ export class StepDiagnosis {
 		return isFollowingCards(this.lesson, this.index, this.facts) && !this.damage().some(isInSettings);
 	}
 
-	/** Returns true if the page may offer a way back. Projects and incidents must give nothing away. */
-	canGoBack(): boolean {
-		const { lesson, forecast } = this;
-		return !!forecast && !lesson.project && !lesson.incident && this.isCurrent && !this.isAwaitingVerdict;
+	/** The number of further attempts that the open goal's note has survived. */
+	get repeats(): number {
+		return this.isCurrent ? (this.state.repeats ?? 0) : 0;
+	}
+
+	/** Returns true if the learner's last command is one of a solution's, so that there's nothing to correct in it. */
+	isLastPlanned(): boolean {
+		const last = this.actions().findLast(({ command }) => command?.code);
+		return !!last && isInSolution(this.lesson, last);
+	}
+
+	/** Returns true if ways out can be tried on copies. Projects and incidents must give nothing away. */
+	canTry(): boolean {
+		return !!this.forecast && !this.lesson.project && !this.lesson.incident && this.isCurrent;
 	}
 
 	/** Finds the input that broke an invariant, among the last ones with an effect before it turned false. */
-	causeOfBroken(invariant: number): Pick<Obstacle, 'problem' | 'blame' | 'isPending'> {
-		const { lesson, index, facts, forecast } = this;
-		if (!forecast || lesson.project) return {};
+	causeOfBroken(invariant: number): WayOut {
+		const { lesson, forecast } = this;
+		if (!forecast) return {};
 		const { downAt = Infinity } = this.state.always![invariant]!;
-		const actions = learnerActionsIn(facts.timeline.moments, facts.cluster.commands).filter(
+		const actions = this.actions().filter(
 			(one) =>
+				!lesson.project &&
 				one.t <= downAt &&
 				mayChange(one) &&
 				(one.command ? (one.command.hasWritten ?? one.command.hasActed) : !isRepair(one.text))
 		);
 		const suspects = newestFirst(actions.map(({ t }) => t));
-		const verdict = this.verdictOf({ step: index, suspects, invariant });
-		if (!verdict) return { isPending: true };
-		if (verdict.is !== 'guilty') return {};
+		const repairable = this.damage().filter((one) => suspects.includes(one.cause.t) && isInDoubt(lesson, one));
+		const verdict = this.verdictOf({ suspects, invariant, mayRestart: true }, repairable);
+		if (verdict?.is !== 'guilty') return verdict?.wayOut ?? {};
 		const undone = actions.filter(({ t }) => t >= verdict.backTo && t <= suspects[verdict.suspect]!);
 		// The lesson's own command may only have brought an earlier mistake to light.
 		const mistake = undone.findLast((one) => !isInSolution(lesson, one));
@@ -91,33 +111,28 @@ export class StepDiagnosis {
 		// If the lesson's own command has left no damage, try the input behind the damage that's there.
 		const earlier =
 			mistake || problem ? undefined : this.unintended().find((one) => one.input.t < t && this.isRelevant(one));
-		if (earlier) return this.blameForBroken(invariant, earlier);
+		if (earlier) return this.tryDamage([earlier], { invariant, mayRestart: true }) ?? {};
 		const input = problem?.input ?? { seq, t, text, isFault: !command };
 		return { ...(problem && { problem }), blame: this.blameOn(input, verdict) };
-	}
-
-	/** Returns the blame for a broken invariant, if a trial shows that the input behind `problem` broke it. */
-	private blameForBroken(invariant: number, problem: Damage): Pick<Obstacle, 'problem' | 'blame' | 'isPending'> {
-		const verdict = this.verdictOf({ step: this.index, suspects: [problem.input.t], invariant });
-		if (!verdict) return { isPending: true };
-		return verdict.is === 'guilty' ? { problem, blame: this.blameOn(problem.input, verdict) } : {};
 	}
 
 	/** Finds damage to something that the step is about. */
 	blockingDamage(): Obstacle | undefined {
 		if (!this.canGoBack() || !this.isOpen()) return undefined;
-		return this.tryDamage('blocking', this.unintended().filter(this.isRelevant).filter(this.isInSubject));
+		const damages = this.unintended().filter(this.isRelevant).filter(this.isInSubject);
+		const wayOut = this.tryDamage(damages, { mayRestart: true });
+		return wayOut && { kind: 'blocking', ...wayOut };
 	}
 
 	/** Finds older or less obvious damage, once the learner has nothing left to try. It takes a trial's proof. */
 	suspectedDamage(): Obstacle | undefined {
 		if (!this.isHalted()) return undefined;
-		const hasFailedTest = this.state.testRound !== undefined;
-		if (!this.isToldToWait() && !hasFailedTest && !this.progress().isAttempted) return undefined;
+		const hasTried = this.state.testRound !== undefined || this.repeats > 0 || this.progress().isAttempted;
+		if (!this.isToldToWait() && !hasTried) return undefined;
 		const suspects = this.damage().filter((one) => isSuspect(one, this.runs()![this.index]!) && this.isInSubject(one));
 		const relevantFirst = [...suspects.filter(this.isRelevant), ...suspects.filter((one) => !this.isRelevant(one))];
-		const obstacle = this.tryDamage('suspected', relevantFirst);
-		return obstacle?.blame && obstacle;
+		const wayOut = this.tryDamage(relevantFirst, {});
+		return wayOut?.blame && { kind: wayOut.repair ? 'blocking' : 'suspected', ...wayOut };
 	}
 
 	/** Finds the loss of something that a later step needs. A step without goals counts as a later one. */
@@ -129,7 +144,8 @@ export class StepDiagnosis {
 		const isNeeded = (one: Damage): boolean =>
 			(checksOf(lesson.steps[index]!).length === 0 && this.isRelevant(one)) ||
 			(runs !== undefined && one.chain.length === 1 && isNeededLater(lesson, runs, one.chain[0]!, from));
-		return this.tryDamage('later', this.unintended().filter(isNeeded));
+		const wayOut = this.tryDamage(this.unintended().filter(isNeeded), { mattersAnyway: true });
+		return wayOut && { kind: this.isBlocked ? 'blocking' : 'later', ...wayOut };
 	}
 
 	/** Returns true if the blame is on an attempt at this step: its settings, or a fault where it asks for one. */
@@ -139,27 +155,36 @@ export class StepDiagnosis {
 		return isInSettings(problem) || (!cause.command && resemblesSolution(this.lesson, cause));
 	}
 
-	/** Returns true if the learner gets no further, and has rewound to before an earlier step was complete. */
-	isRewound(): boolean {
+	/** Finds a way out for a learner who gets no further, and has rewound to before an earlier step was complete. */
+	unfinishedEarlierStep(): Obstacle | undefined {
 		const isOpen = ({ done, visited }: StepState, i: number): boolean =>
 			!done && (visited || !this.lesson.steps[i]!.isSideTrip);
-		return this.hasHeededNote() && this.facts.lessonState!.steps.slice(0, this.index).some(isOpen);
+		if (!this.facts.lessonState!.steps.slice(0, this.index).some(isOpen) || !this.isHalted()) return undefined;
+		return this.isToldToWait() || this.repeats > 0 ? this.tryRestart('rewound') : undefined;
 	}
 
-	/** Returns true if neither the step's commands nor waiting get the learner any further. */
-	isStuck(): boolean {
-		if (!this.hasHeededNote()) return false;
-		const { extra, isFinished, isLastDue, isRetried } = this.progress();
+	/** Finds out whether the restart that a note asks for helps, and whether a repair would do. */
+	askedRestart(): Obstacle | undefined {
+		const isJudged = this.runs() !== undefined || !this.damage().some((one) => isInDoubt(this.lesson, one));
+		const obstacle = this.canGoBack() && isJudged ? this.tryRestart('asked', { mattersAnyway: true }) : undefined;
+		return obstacle?.restart === 'ours' ? { ...obstacle, kind: 'stuck' } : obstacle;
+	}
+
+	/** Finds a way out if neither more attempts nor waiting get the learner any further. A comparison comes first. */
+	deadEnd(kind: Obstacle['kind']): Obstacle | undefined {
+		if (!this.isHalted()) return undefined;
+		const step = this.lesson.steps[this.index]!;
+		const { extra, isFinished, isLastDue } = this.progress();
 		// In a challenge, the learner's own changes are attempts at the solution.
-		const hasStrayed = extra.length > 0 && !this.lesson.steps[this.index]!.challenge;
-		return this.isToldToWait() ? (isFinished && !isLastDue) || hasStrayed : isRetried && !isLastDue;
+		const isStuck = this.isToldToWait()
+			? (isFinished && !isLastDue) || (extra.length > 0 && !step.challenge)
+			: !isLastDue && this.repeats > (canCompare(this.lesson, step) ? 1 : 0);
+		return isStuck ? this.tryRestart(kind) : undefined;
 	}
 
-	/** Returns true if the goal's note has had its chance: the learner has waited, or tried again since it appeared. */
-	private hasHeededNote(): boolean {
-		if (!this.isHalted()) return false;
-		const { isFinished, lastTriedAt } = this.progress();
-		return this.isToldToWait() || (isFinished && lastTriedAt >= (this.state.noteAt ?? 0));
+	/** Nothing else offers a way back while a trial is running, because its verdict ranks higher. */
+	private canGoBack(): boolean {
+		return this.canTry() && !this.isAwaitingVerdict;
 	}
 
 	/** Returns true if a goal stays open however long the learner waits, and their damage can be judged. */
@@ -169,7 +194,8 @@ export class StepDiagnosis {
 	}
 
 	private isToldToWait(): boolean {
-		return openCheck(this.lesson, this.index, this.facts)?.noteKind === 'waiting';
+		const check = openCheck(this.lesson, this.index, this.facts);
+		return check?.noteKind === 'waiting' || !!check?.waitsUntil;
 	}
 
 	private get state(): StepState {
@@ -184,6 +210,7 @@ export class StepDiagnosis {
 	}
 
 	private readonly isOpen = once(() => !this.state.done || openGoal(this.lesson, this.index, this.facts) !== undefined);
+	private readonly actions = once(() => learnerActionsIn(this.facts.timeline.moments, this.facts.cluster.commands));
 	private readonly progress = once(() => progressIn(this.lesson, this.facts)[this.index]!);
 	private readonly damage = once(() => damageIn(this.lesson, this.index, this.facts));
 	/** The solution's run takes a few seconds, so it's only requested for damage that it has to judge. */
@@ -218,27 +245,47 @@ export class StepDiagnosis {
 		return this.isRelevant(damage) && !(isSubjectNamed && damage.cause.step < this.index);
 	};
 
-	/** Has the inputs behind some damage tried. Reports the guilty one's damage, or the first if the trial proves nothing. */
-	private tryDamage(kind: Obstacle['kind'], damages: Damage[]): Obstacle | undefined {
-		if (damages.length === 0) return undefined;
+	/** Has some damage tried. Reports the guilty one, or the first if the trial proves nothing. */
+	private tryDamage(damages: Damage[], options: TrialOptions): WayOut | undefined {
 		const suspects = newestFirst(damages.map(({ input }) => input.t));
-		const verdict = this.verdictOf({
-			step: this.index,
-			suspects,
-			...(kind === 'later' && { mattersLater: true }),
-			...(this.forecast!.isInVain && this.progress().isAttempted && { isStuck: true })
-		});
+		const verdict = damages.length > 0 ? this.verdictOf({ suspects, ...options }, damages) : undefined;
 		if (!verdict || verdict.is === 'harmless') return undefined;
-		if (verdict.is === 'unproven') return { kind, problem: damages[0]! };
+		if (verdict.is !== 'guilty') return { problem: damages[0]!, ...verdict.wayOut };
 		const problem = damages.find(({ input }) => input.t === suspects[verdict.suspect])!;
-		const blame = this.blameOn(problem.input, verdict);
-		return { kind: kind === 'later' && verdict.isBlocked ? 'blocking' : kind, problem, blame };
+		return { problem, blame: this.blameOn(problem.input, verdict) };
 	}
 
-	private verdictOf(trial: BlameTrial): Verdict | undefined {
-		const verdict = this.forecast!.verdictOf(trial);
+	/** Has the repairs of any damage tried, and then the restarts. Returns nothing unless one of them helps. */
+	private tryRestart(kind: Obstacle['kind'], options: TrialOptions = {}): Obstacle | undefined {
+		const { wayOut } = this.verdictOf({ suspects: [], mayRestart: true, ...options }, this.unintended()) ?? {};
+		return wayOut && { kind: wayOut.repair ? 'blocking' : kind, ...wayOut };
+	}
+
+	/** Returns a trial's verdict, with the repair or the restart that it has found. */
+	private verdictOf(
+		given: TrialOptions & { suspects: number[] },
+		damages: Damage[]
+	): (Verdict & { wayOut?: WayOut }) | undefined {
+		const { lesson, index, facts, forecast } = this;
+		const repairs = new Map<string, { action: Action; ends: string; problem: Damage }>();
+		for (const problem of damages) {
+			const [action, ends] = [repairFor(problem, lesson.steps[index]!, facts), factKey(rootOf(problem))];
+			if (action && !repairs.has(formatAction(action))) repairs.set(formatAction(action), { action, ends, problem });
+		}
+		const tried = [...repairs.values()].slice(0, MAX_REPAIRS);
+		const trial = { step: index, ...given, repairs: tried.map(({ action, ends }) => ({ action, ends })) };
+		let verdict = forecast!.verdictOf(trial);
+		// A way back stays valid whatever the learner does next, but a repair or an acquittal doesn't.
+		const after = this.actions().findLast(mayChange)?.t ?? 0;
+		const mayExpire = verdict?.is === 'repaired' || (verdict?.is === 'harmless' && forecast!.isInVain);
+		if (mayExpire && after > (verdict!.at ?? Infinity)) verdict = forecast!.verdictOf({ ...trial, after });
 		if (!verdict) this.isAwaitingVerdict = true;
-		return verdict;
+		this.isBlocked = !!verdict && 'isBlocked' in verdict && verdict.isBlocked;
+		if (verdict?.is === 'unproven' && verdict.restart) return { ...verdict, wayOut: { restart: verdict.restart } };
+		if (verdict?.is !== 'repaired') return verdict;
+		const { action: repair, problem } = tried[verdict.repair]!;
+		const blame = this.blameOn(problem.input, { backTo: problem.input.t, isInFiles: false });
+		return { ...verdict, wayOut: { problem, repair, blame } };
 	}
 
 	private blameOn(input: UserInput, { backTo, isInFiles }: Pick<Blame, 'backTo' | 'isInFiles'>): Blame {

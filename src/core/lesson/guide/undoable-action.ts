@@ -1,6 +1,7 @@
 import type { CommandView } from '../../view/cluster.ts';
 import { learnerStartIndex } from '../incident/incident.ts';
-import { isMark } from '../run/test-marks.ts';
+import type { Lesson } from '../lesson-types.ts';
+import { entersStep, isMark } from '../run/test-marks.ts';
 import { isFileInput, isSameLocation } from '../../world/file-inputs.ts';
 import type { Input, Recording } from '../../world/recording.ts';
 
@@ -66,3 +67,29 @@ function firstOfChanges(inputs: readonly Input[], index: number): number {
 	const from = inputs.slice(0, index).findLastIndex((input) => !isPart(input)) + 1;
 	return inputs.findIndex((input, i) => i >= from && isFileInput(input));
 }
+
+/**
+ * Returns the point just after the learner entered a step, for the last time before they did anything in it or in a
+ * later one. Returns undefined if they've never entered it.
+ */
+export function ownStart(inputs: readonly Input[], { steps }: Lesson, index: number): UndoableAction | undefined {
+	let current = -1;
+	let entry = -1;
+	for (const [i, input] of inputs.entries()) {
+		if (entersStep(input)) {
+			current = steps.findIndex(({ id }) => id === input.step);
+			if (current === index) entry = i;
+		} else if (entry >= 0 && current >= index && isWork(input)) break;
+	}
+	const t = inputs[entry]?.t;
+	return t === undefined ? undefined : { t, before: inputs.slice(0, entry + 1).filter((input) => input.t === t) };
+}
+
+/** Returns false after a jump to a step, because the earlier steps' `export` is then only typed once it has begun. */
+export const hasTypedBefore = (inputs: readonly Input[], start: UndoableAction): boolean =>
+	inputs.some(({ type, t }) => type === 'key' && t < start.t);
+
+const isWork = (input: Input): boolean =>
+	isFileInput(input) ||
+	['run', 'fault', 'browse'].includes(input.type) ||
+	(input.type === 'key' && /[\r\n]/.test(input.data));

@@ -12,6 +12,7 @@ import { milestoneOf, type Milestone } from '../incident/incident.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson, type Step } from '../lesson-types.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';
 import { GAP_MS, InvariantWatch, type InvariantState } from './invariant-watch.ts';
+import { Repeats } from './repeats.ts';
 import { firstOpenGoal, hasMovedOn, isDown, noteKey } from './step-state.ts';
 import { TEST_MARKS } from './test-marks.ts';
 import {
@@ -59,8 +60,8 @@ export interface StepState {
 	enteredAt: number;
 	/** The number of goals that were already reached when the step began, if there were any. */
 	wasAhead?: number;
-	/** The virtual time at which the first open goal last got a note that it hadn't had before. */
-	noteAt?: number;
+	/** The number of further attempts that the open goal's note has survived, or its lack of one. */
+	repeats?: number;
 	/** The sequence numbers of the commands that began while a note told the learner to remove something. */
 	advised?: number[];
 	/**
@@ -139,8 +140,9 @@ export class LessonRunner {
 	private readonly lasting = new Map<StepState, number[]>();
 	/** Goals whose `check.pass` event was already emitted, as "step/index". */
 	private readonly traced = new Set<string>();
-	/** For each step whose goals have been checked, the notes that its first open goal has had. */
-	private readonly notes = new Map<StepState, Set<string>>();
+	/** The steps whose goals have been checked. */
+	private readonly checked = new Set<StepState>();
+	private readonly repeats: Repeats[];
 	private testRounds = 0;
 	private isCheckScheduled = false;
 	/** The virtual end time of each delay started by `hasWaited`. */
@@ -157,11 +159,13 @@ export class LessonRunner {
 		files?: FileWatch
 	) {
 		const onEnd = (): void => void (this.state.current >= 0 && this.scheduleCheck());
+		this.repeats = lesson.steps.map((step) => new Repeats(step));
 		this.evidence = new Evidence(sim, view, onEnd, files, () => this.canBeCopied);
 		if (lesson.steps.some(({ always }) => always)) this.invariants = new InvariantWatch(lesson, view);
 		files?.watch(() => {
 			if (this.state.current < 0) return;
 			this.current.editedAt = sim.now;
+			if (!this.isInCommand) this.repeats[this.state.current]!.addEdit(sim.now);
 			this.markTried();
 			this.scheduleCheck();
 		});
@@ -184,6 +188,7 @@ export class LessonRunner {
 				this.current.advised = [...(this.current.advised ?? []), event.seq];
 				this.onChange();
 			}
+			if (this.state.current >= 0 && !this.isInHistory) this.countAttempt(event);
 			if (!RELEVANT_EVENTS.has(event.type) || this.state.current < 0) return;
 			if (event.type === 'fault') this.current.editedAt = sim.now;
 			if (event.type === 'command.end' || event.type === 'fault') this.markTried();
@@ -304,10 +309,10 @@ export class LessonRunner {
 		if (!step.done) this.awaitTests();
 		const passed = step.checks.map((check) => check.passed);
 		step.done ||= passed.every(Boolean) && !this.needsRequest && !isDown(step);
-		if (!this.notes.has(step) && passed.includes(true)) step.wasAhead = passed.filter(Boolean).length;
+		if (!this.checked.has(step) && passed.includes(true)) step.wasAhead = passed.filter(Boolean).length;
 		if (step.done && !isLeft) this.updateLostGoals(now, before);
+		this.checked.add(step);
 		this.explainOpenGoal();
-		this.recordNote();
 		for (const that of awaited) if (isTrue(that, now, before)) step.results = [...(step.results ?? []), that];
 		predictions.forEach((one, i) => {
 			if (!step.verdicts[i] && isRevealed(one, passed, now, before) && this.hasWaited(`${step.id}/${i}`, one.afterMs))
@@ -328,23 +333,37 @@ export class LessonRunner {
 
 	/** Adds the note that `explain` couldn't give at the last check, because its code was still loading. */
 	explainAgain(): void {
-		if (this.state.current < 0 || !this.notes.has(this.current)) return;
+		if (this.state.current < 0 || !this.checked.has(this.current)) return;
 		this.explainOpenGoal();
-		this.recordNote();
 		this.onChange();
 	}
 
 	private explainOpenGoal(): void {
-		const open = this.openCheck;
-		if (open && !this.isInHistory) Object.assign(open, this.explain?.(this.current.checks.indexOf(open)));
+		if (this.isInHistory) return;
+		const { current, openCheck: open } = this;
+		const goal = open ? current.checks.indexOf(open) : -1;
+		const repeats = this.repeats[this.state.current]!;
+		if (repeats.attempts > 0) current.attempts = repeats.attempts;
+		if (open) Object.assign(open, this.explain?.(goal));
+		const count = repeats.record(`${goal} ${noteKey(open)}`);
+		if (count > 0) current.repeats = count;
+		else delete current.repeats;
 	}
 
-	private recordNote(): void {
-		const { current } = this;
-		const note = noteKey(this.openCheck);
-		const seen = this.notes.get(current) ?? new Set();
-		if (note !== '' && !seen.has(note)) current.noteAt = this.sim.now;
-		this.notes.set(current, seen.add(note));
+	/** True while the learner's latest command is running. A file that changes then is part of that attempt. */
+	private get isInCommand(): boolean {
+		const command = this.view.commands.at(-1);
+		return command !== undefined && (command.code === undefined || command.endedAt === this.sim.now);
+	}
+
+	private countAttempt(event: SeenEvent): void {
+		const repeats = this.repeats[this.state.current]!;
+		if (event.type === 'fault') repeats.addFault(event.text);
+		else if (event.type === 'journey' && event.by === 'browser' && event.count > 0) repeats.add();
+		else if (event.type === 'command.end') {
+			const command = this.view.commands.findLast(({ id }) => id === event.id);
+			if (command) repeats.addCommand(command, this.openCheck?.found?.kind === 'program');
+		}
 	}
 
 	private updateLostFiles(): void {

@@ -64,6 +64,9 @@ export const lesson = {
 			`Waiting won't reach this goal. Go on with ${card(command, machine)}.`,
 		nextCard: (command: string, machine: string): string => `Go on with ${card(command, machine)}.`,
 		tryHint: "Waiting won't reach this goal, but a hint may help.",
+		stillOpen: "You haven't reached this goal yet.",
+		compare: 'Compare with a solution',
+		moreHelp: 'You can get more help under "Stuck?".',
 		more: (count: number): string => (count === 1 ? 'One more goal follows.' : `${count} more goals follow.`),
 		progress: (reached: number, wanted: number): string => `${reached} of ${wanted}`,
 		/** What a step still offers apart from its goals. Commands are in backticks. */

@@ -61,6 +61,9 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		card: (command, machine) => `光等是达不成这个目标的。接着${run(command, machine)}。`,
 		nextCard: (command, machine) => `接下来${run(command, machine)}。`,
 		tryHint: '光等是达不成这个目标的，可以看看提示。',
+		stillOpen: '这个目标还没有达成。',
+		compare: '和参考答案对比',
+		moreHelp: '“卡住了？”菜单里还有更多帮助。',
 		more: (count) => `后面还有 ${count} 个目标。`,
 		progress: (reached, wanted) => `${reached}/${wanted}`,
 		todo: {

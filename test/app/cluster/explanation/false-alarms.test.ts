@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { todoText } from '../../../../src/app/course/lesson/goals/todo-text.ts';
+import { todoText } from '../../../../src/common/step-message.ts';
 import { isRecovering } from '../../../../src/app/course/lesson/incident/recovering.ts';
 import { isSignificant } from '../../../../src/app/simulation/session/event-log.ts';
 import type { Session } from '../../../../src/app/simulation/session/session.svelte.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { faultWords } from '../../../../src/app/course/lesson/commands/fault-words.ts';
 import { injectionOf } from '../../../../src/app/course/lesson/commands/injection.ts';
-import { cardText } from '../../../../src/app/course/lesson/goals/todo-text.ts';
+import { cardText } from '../../../../src/common/step-message.ts';
 import { FAULT_USAGE } from '../../../../src/core/world/fault.ts';
 import { faultCards as en } from '../../../../src/languages/en/fault-cards.ts';
 import { page } from '../../../../src/languages/en/page.ts';

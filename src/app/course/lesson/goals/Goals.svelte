@@ -1,6 +1,7 @@
 <!-- @component Lists all of the step's goals and the one message below them, pinned above the navigation buttons. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import { todoText } from '../../../../common/step-message.ts';
 	import { isAboutGoal, isObstacle } from '../../../../core/lesson/guide/finding.ts';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -16,7 +17,6 @@
 	import { TESTING } from '../lazy.ts';
 	import Message from './Message.svelte';
 	import { messageHtml } from './message-html.ts';
-	import { todoText } from './todo-text.ts';
 
 	interface Props {
 		session: Session;

@@ -9,7 +9,7 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { OBSTACLE, TESTING } from '../lazy.ts';
 	import GoalNote from './GoalNote.svelte';
-	import { messageHtml } from './message-html.ts';
+	import { messageHtml, moreHelp } from './message-html.ts';
 
 	interface Props {
 		session: Session;
@@ -23,6 +23,7 @@
 	const { guide } = lessonNav;
 	let t = $derived(settings.t.goals);
 	let html = $derived(tiePunctuation(messageHtml(finding, session, lessonNav, t)));
+	let more = $derived(moreHelp(finding, session, { lessonNav, workspace }));
 	/** An obstacle waits until a test's film is closed, because it would replace the film's list. */
 	let obstacleView = $derived(isObstacle(finding) && !workspace.testShow ? OBSTACLE.current : undefined);
 	let testing = $derived(guide.hasTests || session.facts.isCopy ? TESTING.current : undefined);
@@ -36,11 +37,15 @@
 		await (await AUTOPLAY.request()).typeActions(session, offered);
 	}
 
-	function showHint(): void {
+	function open(what: 'onHint' | 'onCompare'): void {
 		keepFocus();
-		workspace.onHint?.();
+		workspace[what]?.();
 	}
 </script>
+
+{#snippet hint()}
+	<button class="jump" onclick={firstClick(() => open('onHint'))}>{settings.t.step.hint}</button>
+{/snippet}
 
 {#if testing && !obstacleView}<testing.TestStatus {session} />{/if}
 {#if isObstacle(finding)}
@@ -50,9 +55,7 @@
 {:else if html && isAboutGoal(finding)}
 	<GoalNote>
 		{@html html}
-		{#if finding?.kind === 'hint'}<button class="jump" onclick={firstClick(showHint)}>
-				{settings.t.step.hint}
-			</button>{/if}
+		{#if finding?.kind === 'hint'}{@render hint()}{/if}
 	</GoalNote>
 {:else if html}
 	<p class="todo">
@@ -66,6 +69,15 @@
 			{/if}
 		</span>
 	</p>
+{/if}
+{#if more}
+	<GoalNote>
+		{@html tiePunctuation(more.html)}
+		{#if more.offer === 'compare'}
+			<button class="jump" data-offer onclick={firstClick(() => open('onCompare'))}>{t.compare}</button>
+		{:else if more.offer === 'hint'}{@render hint()}
+		{:else}{t.moreHelp}{/if}
+	</GoalNote>
 {/if}
 
 <style>

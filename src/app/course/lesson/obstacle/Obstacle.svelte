@@ -1,8 +1,8 @@
-<!-- @component Says what keeps the learner from finishing the step, with one button that gets them out of it. -->
+<!-- @component Says what keeps the learner from finishing the step, with one card or button that gets them out of it. -->
 <script lang="ts">
+	import { obstacleParts } from '../../../../common/step-message.ts';
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import type { Obstacle } from '../../../../core/lesson/guide/finding.ts';
-	import { ownStartHelps } from '../../../../core/lesson/guide/step-start.ts';
 	import { DIAGNOSIS_TEXTS } from '../../../cluster/explanation/diagnosis-texts.ts';
 	import ProblemNote from '../../../cluster/explanation/ProblemNote.svelte';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
@@ -14,6 +14,7 @@
 	import { noteHtml } from '../goals/message-html.ts';
 	import { goBackTo, restartAt, restartStep } from '../navigation/restart.ts';
 	import { reportIn } from '../testing/report.ts';
+	import RepairCard from './RepairCard.svelte';
 	import { OBSTACLE_TEXTS } from './texts.ts';
 
 	interface Props {
@@ -26,31 +27,25 @@
 	const { settings, lessonNav } = app;
 	let t = $derived(OBSTACLE_TEXTS[settings.language].current?.obstacle);
 	let kept = $derived(DIAGNOSIS_TEXTS[settings.language].current?.diagnosis.kept);
-	let { kind, invariant = -1, problem, blame, isInNote, isPending } = $derived(obstacle);
-	let note = $derived(isInNote || kind === 'asked' ? noteHtml(session, lessonNav) : '');
+	let { kind, invariant = -1, repair, blame, restart } = $derived(obstacle);
+	let parts = $derived(t && obstacleParts(obstacle, noteHtml(lessonNav), t));
 	let broken = $derived.by(() => {
 		const { result } = stepTestOf(session);
 		const text = lessonNav.guide.step.always?.[invariant]?.broken;
 		const isTested = typeof result === 'object' && result.invariant === invariant;
 		return text !== undefined && isTested ? reportIn(settings.language, result.report, text) : text;
 	});
-	let remark = $derived(kind === 'blocking' || kind === 'asked' || kind === 'broken' ? '' : (t?.[kind] ?? ''));
-	let isOwnStart = $derived.by(() => {
-		const { cluster, timeline } = session.facts.present;
-		const facts = { cluster, timeline, lessonState: session.facts.presentLesson };
-		return ownStartHelps(obstacle, lessonNav.lesson!, facts, lessonNav.guide.step.id in session.notes.restarted);
-	});
 
 	/** How long the message has to stay the same before it's read out, in ms. */
 	const SETTLE_MS = 1000;
 	let element = $state<HTMLElement>();
-	let gist = $derived([kind, broken, note, blame?.input.seq].join());
+	let gist = $derived([kind, broken, parts?.note, blame?.input.seq, restart].join());
 	// A live region that appears together with its text often isn't read, so use the page's own.
 	$effect(() => {
 		if (!element || !gist) return;
 		const timer = setTimeout(() => {
-			const parts = [...element!.querySelectorAll('p:not(.how), button')].map((one) => one.textContent);
-			speech.react(shortenTokens(parts.join(' ').replace(/\s+/g, ' ')));
+			const texts = [...element!.querySelectorAll('p:not(.how), button')].map((one) => one.textContent);
+			speech.react(shortenTokens(texts.join(' ').replace(/\s+/g, ' ')));
 		}, SETTLE_MS);
 		return () => clearTimeout(timer);
 	});
@@ -64,33 +59,35 @@
 		// Move the focus first, because the button is about to be removed.
 		document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true });
 		if (blame) void goBackTo(app, blame, t!.wentBack);
-		else void (isOwnStart ? restartStep(app) : restartAt(app, lessonNav.step));
+		else void (restart === 'own' ? restartStep(app) : restartAt(app, lessonNav.step));
 	}
 </script>
 
-{#if t && kept}
+{#if t && kept && parts}
+	{const { note, problem, remark } = $derived(parts)}
 	<div class="note current" data-obstacle={kind}>
 		<div bind:this={element}>
 			{#if broken ?? note}<p>
 					{@html tiePunctuation([broken, note].filter(Boolean).join(settings.t.goals.space))}
 				</p>{/if}
-			{#if blame ?? (problem && !note)}
+			{#if problem.input ?? problem.chain[0]}
 				<ProblemNote
 					{session}
-					problem={{ chain: note ? [] : (problem?.chain ?? []), input: blame?.input }}
+					{problem}
 					backTo={blame?.backTo}
 					isInFiles={blame?.isInFiles}
-					{remark}
+					remark={remark + (repair ? t.repair : '')}
 					when={blame && blame.step !== lessonNav.step ? t.toStep(blame.step + 1) : ''}
 					canShow={false}
-					onback={restore}
+					onback={repair ? undefined : restore}
 				/>
 			{:else if remark}<p>{remark}</p>{/if}
-			{#if !blame && !isPending}
+			{#if repair}<RepairCard {session} {repair} />
+			{:else if restart}
 				<button class="button small" disabled={session.time.isChanging} onclick={firstClick(restore)}>
-					{isOwnStart ? settings.t.step.again : t.useOurs}
+					{restart === 'own' ? settings.t.step.again : t.useOurs}
 				</button>
-				<p class="how">{(isOwnStart ? t.howRestart : t.howOurs) + kept}</p>
+				<p class="how">{(restart === 'own' ? t.howRestart : t.howOurs) + kept}</p>
 			{/if}
 		</div>
 	</div>

@@ -14,7 +14,7 @@
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { speech } from '../../../ui/dom/speech.svelte.ts';
 	import { spokenText } from '../announcer.svelte.ts';
-	import { reasonFor } from '../goals/reason.ts';
+	import { reasonFor } from './reason.ts';
 	import { stepTestOf } from '../../../simulation/autoplay/step-test.svelte.ts';
 	import { reportIn } from './report.ts';
 	import TestActivity from './TestActivity.svelte';

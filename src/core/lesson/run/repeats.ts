@@ -1,0 +1,59 @@
+// Notices when a learner keeps trying, and keeps getting the same note.
+import type { CommandView } from '../../view/cluster.ts';
+import { solutionOf, type Action, type Step } from '../lesson-types.ts';
+import { isSameCommand } from '../script/same-command.ts';
+
+/** The pause after which another save counts as another attempt, in virtual ms. The editor saves while you type. */
+const EDIT_PAUSE_MS = 10_000;
+
+/** Counts the attempts at one step, and how many of them each note has survived. */
+export class Repeats {
+	attempts = 0;
+	private editedAt = -Infinity;
+	/** The solution's commands and faults that the learner hasn't run yet. */
+	private readonly ahead: Action[];
+	/** For each note, the attempts after which it applied. */
+	private readonly notes = new Map<string, Set<number>>();
+
+	constructor(private readonly step: Step) {
+		this.ahead = solutionOf(step).filter(({ type }) => type === 'command' || type === 'fault');
+	}
+
+	/** @param isAskedFor true if the open goal is about what the learner runs, so that looking is an attempt, too */
+	addCommand({ line, code, hasWritten, hasActed }: CommandView, isAskedFor: boolean): void {
+		// A typed fault is counted by `addFault`.
+		if (code === 0 && line.startsWith('fault ')) return;
+		const isOwn = (action: Action): boolean => action.type === 'command' && isSameCommand(line, action.text);
+		if (code === 0 && this.isOnTheWay(isOwn)) return;
+		if (code || hasWritten || hasActed || isAskedFor || solutionOf(this.step).some(isOwn)) this.add();
+	}
+
+	addFault(text: string): void {
+		if (!this.isOnTheWay((action) => action.type === 'fault' && action.text === text)) this.add();
+	}
+
+	addEdit(now: number): void {
+		if (now - this.editedAt > EDIT_PAUSE_MS) this.attempts++;
+		this.editedAt = now;
+	}
+
+	add(): void {
+		this.attempts++;
+		this.editedAt = -Infinity;
+	}
+
+	/** Records that a note applies now. Returns the number of further attempts that it has survived. */
+	record(note: string): number {
+		if (this.attempts === 0) return 0;
+		const attempts = (this.notes.get(note) ?? new Set<number>()).add(this.attempts);
+		this.notes.set(note, attempts);
+		return attempts.size - 1;
+	}
+
+	/** Ticks off one of the solution's actions. Returns true if others remain, because they all make one attempt. */
+	private isOnTheWay(matches: (action: Action) => boolean): boolean {
+		const at = this.ahead.findIndex(matches);
+		if (at >= 0) this.ahead.splice(at, 1);
+		return at >= 0 && at < this.ahead.length;
+	}
+}
