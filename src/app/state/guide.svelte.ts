@@ -231,7 +231,7 @@ export class Guide {
 	});
 	/** The one message below the goals. History has its goals' notes, but no diagnosis. */
 	readonly message = $derived.by<GuideFinding | undefined>(() => {
-		if (this.session.facts.isCopy) return { kind: 'test' };
+		if (this.session.facts.isCopy) return { kind: 'test', rule: 'failedTest' };
 		const { pastState } = this;
 		return pastState ? firstFinding({ ...this.situationIn(pastState), broken: -1 }) : this.help.finding;
 	});

@@ -12,7 +12,7 @@ import { firstFinding } from '../../../src/core/lesson/guide/findings.ts';
 import { StepDiagnosis, type Forecast } from '../../../src/core/lesson/guide/step-diagnosis.ts';
 import { changesSince } from '../../../src/core/lesson/guide/learner-actions.ts';
 import { runSolutions } from '../../../src/core/lesson/guide/solution-run.ts';
-import { checksOf, type Action, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { checksOf, formatAction, solutionOf, type Action, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { playNow } from '../../../src/core/lesson/run/player.ts';
 import { rootOf } from '../../../src/core/view/diagnosis/problem.ts';
@@ -107,7 +107,11 @@ describe('missing prerequisites of a step', () => {
 		const given = (verdictOf: Forecast['verdictOf']): Obstacle | undefined =>
 			obstacleIn(lesson, play, { ...forecastOf(play), verdictOf });
 		expect(given(() => undefined)).toBeUndefined();
-		expect(given(() => ({ is: 'unproven' }))).toEqual({ kind: 'blocking', problem: expect.anything() as unknown });
+		expect(given(() => ({ is: 'unproven' }))).toEqual({
+			kind: 'blocking',
+			rule: 'blockingDamage',
+			problem: expect.anything() as unknown
+		});
 	});
 
 	it('are blamed on the older input if undoing the newer one is not enough', () => {
@@ -148,6 +152,123 @@ describe('missing prerequisites of a step', () => {
 	});
 });
 
+describe('a repair', () => {
+	const repairOf = (play: TerminalPlay, of = lesson): string | undefined => {
+		const repair = obstacleOf(play, false, of)?.repair;
+		return repair && formatAction(repair);
+	};
+
+	it.each([
+		['power off mgr1', '# fault power on mgr1'],
+		['docker service rm web', 'mgr1$ docker service create -d --name web nginx'],
+		[`${UNPLACEABLE}; sleep 20`, 'mgr1$ docker service rollback web']
+	])('is offered for `%s`, and the step works after it', (line, repair) => {
+		const play = after('scale', line);
+		expect(repairOf(play)).toBe(repair);
+		play.type([obstacleOf(play)!.repair!, { type: 'wait', ms: 15_000 }, ...solutionOf(play.runner.step)]);
+		expect(play.untilDone()).toBe(true);
+	});
+
+	it("isn't offered if it's not enough", () => {
+		const obstacle = obstacleOf(after('scale', 'docker service rm web', 'power off mgr1'));
+		expect([obstacle?.repair, obstacle?.blame?.input.text]).toEqual([undefined, 'docker service rm web']);
+	});
+
+	it("doesn't create a service again without its later settings", () => {
+		expect(
+			repairOf(after('scale', 'docker service update --env-add A=1 web', 'docker service rm web'))
+		).toBeUndefined();
+	});
+
+	it("isn't offered if the learner has to find such a command", () => {
+		const solution = fence('solution', 'mgr1$ docker service scale -d web=2');
+		const hidden = fence('solution alt', 'mgr1$ docker service rollback web');
+		const steps = [
+			step('create', ['docker service create -d --name web nginx'], 'services.web.running == 1'),
+			[step('scale', ['docker service scale -d web=2'], 'services.web.running == 2'), solution, hidden].join('\n\n')
+		];
+		const play = TerminalPlay.at(lessonOf(...steps), 1);
+		play.type([{ type: 'command', node: 'mgr1', text: `${UNPLACEABLE}; sleep 20` }]);
+		const obstacle = new CuriousLearner(play).obstacle();
+		expect([obstacle?.kind, obstacle?.repair]).toEqual(['blocking', undefined]);
+	});
+});
+
+describe('a restart', () => {
+	const own = lessonOf(
+		step('create', ['docker network create -d overlay back'], "'back' in networks"),
+		step(
+			'use',
+			['docker network create -d overlay front'],
+			"'front' in networks && !('x' in networks)",
+			'No.\n    restart: true'
+		)
+	);
+	const run = (play: TerminalPlay, text: string): void => play.type([{ type: 'command', node: 'mgr1', text }]);
+
+	it("leads to the learner's own start of the step, if the step can be finished from there", () => {
+		const play = TerminalPlay.at(own, 1);
+		run(play, 'docker network create -d overlay x');
+		expect(new CuriousLearner(play).message()).toBe('No. [Restart this step]');
+	});
+
+	it("leads to our solutions if the trouble is older, and the note's advice isn't shown", () => {
+		const play = TerminalPlay.at(own, 0);
+		run(play, 'docker network create -d overlay back; docker network create -d overlay x');
+		play.enter(1);
+		run(play, 'docker network create -d overlay front');
+		expect(new CuriousLearner(play).message()).toMatch(/^This goal is still open.* \[Start from our solution]$/);
+	});
+});
+
+describe('a message that stays', () => {
+	function messagesAfter(own: Lesson, ...lines: string[]): string[] {
+		const learner = new CuriousLearner(TerminalPlay.at(own, 1));
+		return lines.map((text) => {
+			learner.play.type([{ type: 'command', node: 'mgr1', text }]);
+			learner.wait();
+			return learner.message();
+		});
+	}
+	const create = step('create', ['docker service create --name web nginx'], 'services.web.running == 1');
+	const scale = step('scale', ['docker service scale web=2'], 'services.web.desired == 2', 'Think again.');
+
+	it("gets the goal's false part and a comparison after the second attempt, but not after a look", () => {
+		const lines = ['docker service scale web=3', 'docker service ls', 'docker service scale web=4'];
+		expect(messagesAfter(lessonOf(create, scale), ...lines)).toEqual([
+			'Not yet: Think again.',
+			'Not yet: Think again.',
+			'Not yet: Think again. web has four replicas, and needs two. [Compare with a solution]'
+		]);
+	});
+
+	it('has the comparison before a restart', () => {
+		const spoiled = step('scale', ['docker service scale web=2'], "services.web.desired == 2 && !ran('touch')", 'No.');
+		const attempt = 'docker service scale web=2';
+		const [, second, third] = messagesAfter(lessonOf(create, spoiled), 'touch a', attempt, attempt);
+		expect([second, third].map((text) => text!.match(/\[.*?]/g))).toEqual([
+			['[Compare with a solution]'],
+			['[Restart this step]', '[Compare with a solution]']
+		]);
+	});
+});
+
+describe('a countdown', () => {
+	it.each([
+		['elapsed(before.clock, 20)', 1],
+		// The goal seems to need nothing but time, although its other half ends first.
+		['elapsed(before.clock, 20) && clock < before.clock + 10.0', 0]
+	])('for `%s` is shown %i times', (that, shown) => {
+		const play = TerminalPlay.at(lessonOf(step('one', ['touch a'], that)), 0);
+		play.type(solutionOf(play.runner.step));
+		const learner = new CuriousLearner(play);
+		expect(play.goals[0]!.waitsUntil).toBeGreaterThan(0);
+		expect(learner.finding()?.kind).not.toBe('countdown');
+		learner.wait();
+		expect(learner.countdowns).toEqual({ shown, false: 0 });
+	});
+});
+
 describe('waiting', () => {
 	it('helps while replicas are starting', () => {
 		const { runner, machines } = after('scale', 'docker service scale -d web=2');
@@ -165,7 +286,7 @@ describe('waiting', () => {
 		const play = new TerminalPlay(lesson);
 		for (const index of [0, 2]) play.enter(index);
 		play.type([{ type: 'command', node: 'mgr1', text: 'docker service ls' }]);
-		expect(obstacleOf(play, true)).toEqual({ kind: 'rewound' });
+		expect(obstacleOf(play, true)).toEqual({ kind: 'rewound', rule: 'unfinishedEarlierStep', restart: 'ours' });
 	});
 });
 
@@ -189,23 +310,29 @@ describe('the first finding', () => {
 		const following = learnerAfter(own, network, 'docker service ls');
 		expect(following.note()).toContain('web');
 		expect(following.finding()).toMatchObject({ kind: 'onPath', action: { text: create } });
-		expect(learnerAfter(own, 'docker network create -d overlay mine').finding()).toEqual({ kind: 'note' });
+		expect(learnerAfter(own, 'docker network create -d overlay mine').finding()).toEqual({
+			kind: 'note',
+			rule: 'wrongName'
+		});
 	});
 
-	it("names the next card, and then a hint, before it says that it can't tell why", () => {
+	it("names the next card, and then a hint, but no restart that a copy hasn't tried", () => {
 		const own = lessonOf(`${step('one', ['touch a', 'touch b'], 'false')}\n\n${fence('hint', 'Look closely.')}`);
 		expect(inVain(learnerAfter(own, 'touch a', 'touch c'))).toMatchObject({
 			kind: 'card',
 			action: { text: 'touch b' }
 		});
 		const finished = learnerAfter(own, 'touch a', 'touch b');
-		expect([inVain(finished), inVain(finished, 1)]).toEqual([{ kind: 'hint' }, { kind: 'stuck' }]);
+		expect([inVain(finished), inVain(finished, 1)]).toEqual([
+			{ kind: 'hint', rule: 'hintInsteadOfWaiting' },
+			{ kind: 'inVain', rule: 'waitingInVain' }
+		]);
 	});
 
 	it('is a hint if the commands have run, waiting is in vain, and nobody has a note', () => {
 		const own = lessonOf(`${bare(['touch a'], 'false')}\n\n${fence('hint', 'Look closely.')}`);
 		const learner = learnerAfter(own, 'touch a');
-		expect([learner.finding(), inVain(learner)]).toEqual([undefined, { kind: 'hint' }]);
+		expect([learner.finding(), inVain(learner)]).toEqual([undefined, { kind: 'hint', rule: 'hintInsteadOfWaiting' }]);
 	});
 
 	it("doesn't repeat the engine's promise of progress once waiting is in vain", () => {
@@ -222,7 +349,7 @@ describe('the first finding', () => {
 		);
 		const other = 'docker service update -d --constraint-add node.labels.x==y other; sleep 20';
 		const obstacle = learnerAfter(own, other, 'touch a', scale).read(false);
-		expect(obstacle).toEqual({ kind: 'stuck' });
+		expect(obstacle).toEqual({ kind: 'stuck', rule: 'deadEnd', restart: 'own', isRepeated: true });
 	});
 });
 

@@ -4,6 +4,8 @@ import { goalsInFront } from '../../../src/app/course/lesson/goals/goals-in-fron
 import { CuriousLearner } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import { TerminalPlay } from '../../../src/cli/lessons/curious/terminal-play.ts';
 import { allowsNextCard, isObstacle, type GuideFinding } from '../../../src/core/lesson/guide/finding.ts';
+import { leftOver } from '../../../src/core/lesson/guide/left-over.ts';
+import { isErrorRule } from '../../../src/core/lesson/guide/ranking.ts';
 import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
 import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
 import { quoteApart } from '../../../src/languages/narration/problem-text.ts';
@@ -40,6 +42,7 @@ test('a fault that is tried a second time still has its repair ahead', () => {
 	const lines = [...attempt, 'mgr1$ docker node promote wrk1 wrk2', 10, 'power off leader', 60];
 	expect(messageAfter(playAt('ship-finale/leader'), ...lines)).toEqual({
 		kind: 'onPath',
+		rule: 'cardsBeingFollowed',
 		action: { type: 'fault', text: 'repair' }
 	});
 });
@@ -110,6 +113,47 @@ test("a reached goal doesn't return to the front while the right command replace
 	play.until(() => !checks[0]!.passed, 30_000);
 	const open = checks.flatMap(({ passed }, i) => (passed ? [] : i));
 	expect([open[0], goalsInFront(open, checks)[0]]).toEqual([0, 2]);
+});
+
+test('an outage is blamed on the input that began it, even if the way back leads further', () => {
+	const lines = ['partition mgr1', 30, 'heal', 20, 'power off mgr1', 30];
+	expect(messageAfter(playAt('swarm-managers/freeze'), ...lines)).toMatchObject({
+		kind: 'broken',
+		blame: { input: { text: 'power off mgr1' } }
+	});
+});
+
+test("a failed command is about its error, and not about an earlier step's detour", () => {
+	const play = playAt('swarm-replicas/constraints');
+	play.type([actionOf('mgr1$ docker node update --availability drain mgr1'), ...solutionOf(play.runner.step)]);
+	expect(play.untilDone()).toBe(true);
+	play.enter(play.runner.state.current + 1);
+	play.type(solutionOf(play.runner.step).slice(0, -1));
+	const message = messageAfter(play, 'mgr1$ docker service update --reserve-memory 600 web');
+	expect([message?.kind, isErrorRule(message?.rule)]).toEqual(['note', true]);
+});
+
+test('a node that has left is offered the command that joins it again', () => {
+	expect(messageAfter(playAt('deep-dive-scale/even'), 'wrk1$ docker swarm leave')).toMatchObject({
+		repair: { node: 'wrk1', text: expect.stringContaining('docker swarm join') as unknown }
+	});
+});
+
+test("a reached goal doesn't ask for its card's spelling", () => {
+	expect(messageAfter(playAt('access-mesh/bridge'), 'docker1$ curl 172.17.0.2')).toMatchObject({
+		kind: 'onPath',
+		action: { node: 'manager' }
+	});
+	const play = playAt('quick-start-services/telnet');
+	const telnet: Action = {
+		type: 'command',
+		node: 'moby',
+		text: 'telnet localhost 6379',
+		typed: ['set test aaa', 'quit']
+	};
+	play.type([telnet, actionOf('node2$ redis-cli get test')]);
+	expect(play.untilDone()).toBe(true);
+	expect(leftOver(play.lesson, play.runner.state.current, play.facts).actions).toEqual([]);
 });
 
 test('two equal commands are told apart by their time', () => {

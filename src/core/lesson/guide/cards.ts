@@ -1,23 +1,17 @@
 // Finds where a learner stands among a step's cards: the commands and faults that its text shows.
-import {
-	faultOf,
-	predictionsOf,
-	solutionOf,
-	type Action,
-	type Block,
-	type Lesson,
-	type Step
-} from '../lesson-types.ts';
+import { predictionsOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
 import type { Gate } from '../parse/gates.ts';
 import type { StepState } from '../run/runner.ts';
 import { onlyLooks } from '../script/command-effects.ts';
 import {
 	compareWithSolution,
+	hasAttempted,
 	isBlocked,
 	isLastDueAgain,
 	isOptional,
 	learnerActionsIn,
 	matchesAction,
+	showsAction,
 	type LearnerAction,
 	type StepFacts
 } from './learner-actions.ts';
@@ -37,12 +31,6 @@ function isShut({ awaited }: Gate, step: Step, state: StepState): boolean {
 	}
 }
 
-export function showsAction(block: Block, action: Action): boolean {
-	if (block.type === 'fault') return block.text === faultOf(action);
-	if (block.type !== 'command' || action.type !== 'command') return false;
-	return block.command.text === action.text && block.command.node === action.node;
-}
-
 const historyIn = (index: number, { timeline, cluster }: StepFacts): LearnerAction[] =>
 	learnerActionsIn(timeline.moments, cluster.commands).filter(({ step }) => step === index);
 
@@ -52,6 +40,15 @@ function firstUntried(step: Step, index: number, facts: StepFacts) {
 	const solution = solutionOf(step).filter(({ type }) => type === 'command' || type === 'fault');
 	const history = historyIn(index, facts);
 	const { done } = compareWithSolution(solution, history);
+	// Another spelling that has reached a goal takes its card's place.
+	const respelled = history.filter(
+		(one, i) =>
+			!done.includes(one) && state?.checks.some(({ at = -1 }) => at >= one.t && at <= (history[i + 1]?.t ?? Infinity))
+	);
+	for (const one of respelled) {
+		const at = solution.findIndex((action, i) => !done[i] && hasAttempted(one, action));
+		if (at >= 0) done[at] = one;
+	}
 	if (isLastDueAgain(step, history)) done[solution.findLastIndex((action) => !isOptional(step, action))] = undefined;
 	const hasCard = (action: Action): boolean => step.blocks.some((block) => showsAction(block, action));
 	const at = solution.findIndex((action, i) => !done[i] && !isOptional(step, action) && hasCard(action));

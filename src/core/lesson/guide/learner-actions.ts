@@ -1,6 +1,6 @@
 import { firstUnfilledPlaceholder } from '../script/placeholders.ts';
 import { isSameCommand } from '../script/same-command.ts';
-import { faultOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
+import { faultOf, solutionOf, type Action, type Block, type Lesson, type Step } from '../lesson-types.ts';
 import type { LessonState } from '../run/runner.ts';
 import { onlyLooks, programsIn } from '../script/command-effects.ts';
 import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts';
@@ -147,14 +147,16 @@ export interface StepProgress {
 	isInOrder: boolean;
 }
 
-/** Returns true if the step shows the action on a card that is marked as optional. */
-export function isOptional({ blocks }: Step, action: Action): boolean {
-	return blocks.some((block) => {
-		if (block.type === 'fault') return block.isOptional && block.text === faultOf(action);
-		if (block.type !== 'command' || action.type !== 'command') return false;
-		return block.isOptional && block.command.text === action.text && block.command.node === action.node;
-	});
+/** Returns true if a block is the action's card. */
+export function showsAction(block: Block, action: Action): boolean {
+	if (block.type === 'fault') return block.text === faultOf(action);
+	if (block.type !== 'command' || action.type !== 'command') return false;
+	return block.command.text === action.text && block.command.node === action.node;
 }
+
+/** Returns true if the step shows the action on a card that is marked as optional. */
+export const isOptional = ({ blocks }: Step, action: Action): boolean =>
+	blocks.some((block) => 'isOptional' in block && block.isOptional && showsAction(block, action));
 
 /**
  * Returns true if the learner can't do an action now: a command's machine is off, a command needs a value that doesn't
@@ -170,7 +172,7 @@ export function isBlocked(action: Action, cluster: ClusterView): boolean {
 }
 
 /** Returns true if the learner has run an action's program to its end, on the action's machine. */
-const hasAttempted = (performed: LearnerAction, action: Action): boolean =>
+export const hasAttempted = (performed: LearnerAction, action: Action): boolean =>
 	action.type === 'command' &&
 	performed.command?.code !== undefined &&
 	performed.command.machine === action.node &&

@@ -9,9 +9,11 @@ import { isRepair } from '../../view/text/faults.ts';
 import {
 	compareWithSolution,
 	learnerActionsIn,
+	hasAttempted,
 	isOptional,
 	matchesAction,
 	progressIn,
+	showsAction,
 	type LearnerAction,
 	type StepFacts
 } from './learner-actions.ts';
@@ -54,6 +56,9 @@ export function leftOver(lesson: Lesson, index: number, { cluster, timeline, les
 	const isNeeded = (action: Action, i: number): boolean => {
 		const doneLater = solution.filter((_, later) => later > i && done[later]);
 		if (isOptional(step, action)) return false;
+		// The goals are reached, so another spelling has done the job of a card that's meant to fail, too.
+		const mayFail = step.blocks.some((one) => one.type === 'command' && one.isMeantToFail && showsAction(one, action));
+		if (mayFail && history.some((one) => hasAttempted(one, action))) return false;
 		return setsShell(action) || (isFollowing && changes(action) && !isObsolete(action, doneLater, step));
 	};
 	const missing = solution.filter((action, i) => !done[i] && isNeeded(action, i) && !isWritten(action, step, state));
@@ -87,15 +92,12 @@ export const openCheck = (lesson: Lesson, index: number, facts: StepFacts): Chec
  */
 export function isOffered({ blocks }: Step, action: Action): boolean {
 	if (action.type !== 'command') return action.type === 'fault';
-	return !setsShell(action) && blocks.some((one) => one.type === 'command' && one.command.text === action.text);
+	return !setsShell(action) && blocks.some((block) => showsAction(block, action));
 }
 
 /** Returns true if the step asks the learner to write this command themselves, and they have done so. */
 function isWritten(action: Action, { blocks }: Step, state: StepState): boolean {
-	if (action.type !== 'command') return false;
-	const card = blocks.findLast(
-		(block) => block.type === 'command' && block.command.text === action.text && block.command.node === action.node
-	);
+	const card = blocks.findLast((block) => showsAction(block, action));
 	return card !== undefined && isTurnTaken(card, state);
 }
 
@@ -112,7 +114,7 @@ function changes(action: Action): boolean {
  */
 function isObsolete(action: Action, doneLater: readonly Action[], step: Step): boolean {
 	if (action.type !== 'command' || !doneLater.some(changes)) return false;
-	const isShown = step.blocks.some((block) => block.type === 'command' && block.command.text === action.text);
+	const isShown = step.blocks.some((block) => showsAction(block, action));
 	const updated = updatedBy(action);
 	return !isShown || (updated !== undefined && doneLater.some((later) => updatedBy(later) === updated));
 }

@@ -5,9 +5,8 @@ import { rootOf, type Fact, type FactKind } from '../../view/diagnosis/problem.t
 import { isRepair } from '../../view/text/faults.ts';
 import { faultOf, type Action, type Step } from '../lesson-types.ts';
 import { programsIn } from '../script/command-effects.ts';
-import { showsAction } from './cards.ts';
 import { isInSettings, type Damage } from './damage.ts';
-import type { TracedFacts } from './learner-actions.ts';
+import { showsAction, type TracedFacts } from './learner-actions.ts';
 
 const fault = (text: string): Action => ({ type: 'fault', text });
 const on = (node: string, text: string): Action => ({ type: 'command', node, text });

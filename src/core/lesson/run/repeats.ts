@@ -42,12 +42,14 @@ export class Repeats {
 		this.editedAt = -Infinity;
 	}
 
-	/** Records that a note applies now. Returns the number of further attempts that it has survived. */
-	record(note: string): number {
-		if (this.attempts === 0) return 0;
-		const attempts = (this.notes.get(note) ?? new Set<number>()).add(this.attempts);
-		this.notes.set(note, attempts);
-		return attempts.size - 1;
+	/**
+	 * Records that a note applies now. Returns the number of further attempts that it has survived.
+	 * @param isRunning true during a command, whose effects don't belong to the attempt before it
+	 */
+	record(note: string, isRunning: boolean): number {
+		const attempts = this.notes.get(note) ?? new Set<number>();
+		if (this.attempts > 0 && !isRunning) this.notes.set(note, attempts.add(this.attempts));
+		return Math.max(0, attempts.size - 1);
 	}
 
 	/** Ticks off one of the solution's actions. Returns true if others remain, because they all make one attempt. */

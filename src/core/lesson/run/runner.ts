@@ -345,7 +345,10 @@ export class LessonRunner {
 		const repeats = this.repeats[this.state.current]!;
 		if (repeats.attempts > 0) current.attempts = repeats.attempts;
 		if (open) Object.assign(open, this.explain?.(goal));
-		const count = repeats.record(`${goal} ${noteKey(open)}`);
+		const count = repeats.record(
+			`${goal} ${noteKey(open)}`,
+			this.view.commands.at(-1)?.code === undefined && this.isInCommand
+		);
 		if (count > 0) current.repeats = count;
 		else delete current.repeats;
 	}

@@ -14,7 +14,6 @@ export const predictions = {
 		question: 'The question',
 		right: 'You predicted it.',
 		notJudged: "The question is about something other than what you ran, so your answer doesn't count either way.",
-		findOut: ' To find out, restart this step.',
 		or: ' or ',
 		/** Labels of a prediction's result. */
 		review: { said: 'Your guess', happened: 'Answer', why: 'Why' },

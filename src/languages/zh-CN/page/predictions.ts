@@ -13,7 +13,6 @@ export const predictions: Pick<PageTexts, 'predict' | 'quiz'> = {
 		question: '问题',
 		right: '你猜对了。',
 		notJudged: '题目问的不是你这次的情况，所以你的答案不算对，也不算错。',
-		findOut: '想知道结果，可以重新开始这一步。',
 		or: '、',
 		review: { said: '你的预测', happened: '答案', why: '原因' },
 		skipped: '你跳过了这个问题。'

@@ -135,7 +135,7 @@
 			{:else}
 				<p class="remark">{t.skipped}</p>
 			{/if}
-			{#if kind === 'other'}<p class="remark">{t.notJudged}{outcome ? '' : t.findOut}</p>{/if}
+			{#if kind === 'other'}<p class="remark">{t.notJudged}</p>{/if}
 		</section>
 	{/if}
 </div>
