@@ -196,11 +196,11 @@ describe('a repair', () => {
 
 describe('a restart', () => {
 	const own = lessonOf(
-		step('create', ['docker network create -d overlay back'], "'back' in networks"),
+		step('create', ['docker network create -d overlay back'], 'has(networks.back)'),
 		step(
 			'use',
 			['docker network create -d overlay front'],
-			"'front' in networks && !('x' in networks)",
+			'has(networks.front) && !has(networks.x)',
 			'No.\n    restart: true'
 		)
 	);
