@@ -243,9 +243,19 @@ describe('a message that stays', () => {
 	});
 
 	it('has the comparison before a restart', () => {
-		const spoiled = step('scale', ['docker service scale web=2'], "services.web.desired == 2 && !ran('touch')", 'No.');
+		const spoiled = step(
+			'scale',
+			['docker service scale web=2'],
+			'services.web.desired == 2 && !has(networks.x)',
+			'No.'
+		);
 		const attempt = 'docker service scale web=2';
-		const [, second, third] = messagesAfter(lessonOf(create, spoiled), 'touch a', attempt, attempt);
+		const [, second, third] = messagesAfter(
+			lessonOf(create, spoiled),
+			'docker network create -d overlay x',
+			attempt,
+			attempt
+		);
 		expect([second, third].map((text) => text!.match(/\[.*?]/g))).toEqual([
 			['[Compare with a solution]'],
 			['[Restart this step]', '[Compare with a solution]']

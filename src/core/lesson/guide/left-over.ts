@@ -1,5 +1,6 @@
 import { checksOf, faultOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
 import { onlyLooks } from '../script/command-effects.ts';
+import { parseCommand } from '../script/parse-command.ts';
 import type { CheckState, StepState } from '../run/runner.ts';
 import { firstOpenGoal, hasMovedOn, lostGoals } from '../run/step-state.ts';
 import { isTurnTaken } from '../turn/turn.ts';
@@ -121,9 +122,9 @@ function isObsolete(action: Action, doneLater: readonly Action[], step: Step): b
 
 /** Returns the name of the service or node that a command updates, or undefined for other actions. */
 function updatedBy(action: Action): string | undefined {
-	if (action.type !== 'command' || !/\bdocker (?:service|node) (?:update|scale|rollback)\b/.test(action.text))
-		return undefined;
-	return action.text.trim().split(/\s/).at(-1)!.split('=')[0];
+	const programs = action.type === 'command' ? parseCommand(action.text) : [];
+	const update = programs.findLast(({ name }) => /^docker (?:service|node) (?:update|scale|rollback)$/.test(name));
+	return update?.operands[0]?.split('=')[0];
 }
 
 /**

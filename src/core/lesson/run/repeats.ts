@@ -1,5 +1,6 @@
 // Notices when a learner keeps trying, and keeps getting the same note.
 import type { CommandView } from '../../view/cluster.ts';
+import { callsFunction, readsField, type Reader } from '../expressions/reads.ts';
 import { solutionOf, type Action, type Step } from '../lesson-types.ts';
 import { isSameCommand } from '../script/same-command.ts';
 
@@ -19,12 +20,13 @@ export class Repeats {
 		this.ahead = solutionOf(step).filter(({ type }) => type === 'command' || type === 'fault');
 	}
 
-	/** @param isAskedFor true if the open goal is about what the learner runs, so that looking is an attempt, too */
-	addCommand({ line, code, hasWritten, hasActed }: CommandView, isAskedFor: boolean): void {
+	/** @param goal the open goal. If it's about what the learner runs, looking is an attempt, too. */
+	addCommand({ line, code, hasWritten, hasActed }: CommandView, goal: Reader = {}): void {
 		// A typed fault is counted by `addFault`.
 		if (code === 0 && line.startsWith('fault ')) return;
 		const isOwn = (action: Action): boolean => action.type === 'command' && isSameCommand(line, action.text);
 		if (code === 0 && this.isOnTheWay(isOwn)) return;
+		const isAskedFor = readsField(goal, 'programs', 'commands') || callsFunction(goal, 'ran', 'printed');
 		if (code || hasWritten || hasActed || isAskedFor || solutionOf(this.step).some(isOwn)) this.add();
 	}
 

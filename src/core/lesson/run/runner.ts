@@ -165,7 +165,7 @@ export class LessonRunner {
 		files?.watch(() => {
 			if (this.state.current < 0) return;
 			this.current.editedAt = sim.now;
-			if (!this.isInCommand) this.repeats[this.state.current]!.addEdit(sim.now);
+			this.repeats[this.state.current]!.addEdit(sim.now);
 			this.markTried();
 			this.scheduleCheck();
 		});
@@ -345,18 +345,10 @@ export class LessonRunner {
 		const repeats = this.repeats[this.state.current]!;
 		if (repeats.attempts > 0) current.attempts = repeats.attempts;
 		if (open) Object.assign(open, this.explain?.(goal));
-		const count = repeats.record(
-			`${goal} ${noteKey(open)}`,
-			this.view.commands.at(-1)?.code === undefined && this.isInCommand
-		);
+		const last = this.view.commands.at(-1);
+		const count = repeats.record(`${goal} ${noteKey(open)}`, !!last && last.code === undefined);
 		if (count > 0) current.repeats = count;
 		else delete current.repeats;
-	}
-
-	/** True while the learner's latest command is running. A file that changes then is part of that attempt. */
-	private get isInCommand(): boolean {
-		const command = this.view.commands.at(-1);
-		return command !== undefined && (command.code === undefined || command.endedAt === this.sim.now);
 	}
 
 	private countAttempt(event: SeenEvent): void {
@@ -365,7 +357,7 @@ export class LessonRunner {
 		else if (event.type === 'journey' && event.by === 'browser' && event.count > 0) repeats.add();
 		else if (event.type === 'command.end') {
 			const command = this.view.commands.findLast(({ id }) => id === event.id);
-			if (command) repeats.addCommand(command, this.openCheck?.found?.kind === 'program');
+			if (command) repeats.addCommand(command, checksOf(this.step)[firstOpenGoal(this.step, this.current) ?? -1]);
 		}
 	}
 
