@@ -1,6 +1,7 @@
 import { CLUSTER_TEXTS } from './narration/cluster-texts.ts';
 import type * as Authoring from './en/authoring.ts';
 import type * as Cluster from './en/cluster.ts';
+import type * as Compare from './en/compare.ts';
 import type * as Connect from './en/connect.ts';
 import type * as Diagnosis from './en/diagnosis.ts';
 import type * as Editor from './en/editor.ts';
@@ -19,6 +20,7 @@ type Texts = typeof Page &
 	typeof Authoring &
 	typeof Diagnosis &
 	typeof Obstacle &
+	typeof Compare &
 	typeof Editor &
 	typeof FaultCards &
 	typeof Incident &
@@ -39,6 +41,7 @@ export async function loadLanguages(): Promise<void> {
 			import(`./${folderOf(language, 'cluster.ts')}/cluster.ts`),
 			import(`./${folderOf(language, 'diagnosis.ts')}/diagnosis.ts`),
 			import(`./${folderOf(language, 'obstacle.ts')}/obstacle.ts`),
+			import(`./${folderOf(language, 'compare.ts')}/compare.ts`),
 			import(`./${folderOf(language, 'editor.ts')}/editor.ts`),
 			import(`./${folderOf(language, 'fault-cards.ts')}/fault-cards.ts`),
 			import(`./${folderOf(language, 'incident.ts')}/incident.ts`),

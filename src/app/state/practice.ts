@@ -86,7 +86,7 @@ function logRound({ course, saving, lessonNav }: AppContext): void {
 	const log = readPractice(lesson.id);
 	const steps = lesson.steps.filter((_, index) => lessonNav.practised.includes(index));
 	const wasHelped =
-		steps.some((step) => notes.isAssisted(step.id) || notes.skipped[step.id] || notes.hints[step.id]) ||
+		steps.some((step) => notes.isAssisted(step.id) || notes.skipped[step.id] || notes.isHinted(step.id)) ||
 		expectedAnswers(steps).some(([key, right]) => (notes.answers[key]?.choice ?? right) !== right);
 	if ((log.at ?? 0) < notes.practice.since!) writePractice(lesson.id, afterRound(log, wasHelped, Date.now()));
 	// Solving an incident in practice marks it as done, except in an assignment, where only the assigned variant counts.

@@ -475,6 +475,7 @@ function withEngineHooks(swarm: Swarm, executor: EngineExecutor, config: DaemonC
 		unlock: (key) => swarm.unlock(key),
 		unlockKey: () => swarm.unlockKey(),
 		control: () => swarm.control(),
+		localStore: () => swarm.localStore(),
 		attachments: () => swarm.attachments(),
 		start: () => swarm.start(),
 		stop: () => swarm.stop()

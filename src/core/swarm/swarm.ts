@@ -15,6 +15,7 @@ import type {
 	Volume,
 	VolumeSpec
 } from './objects.ts';
+import type { ReadTx } from './store/store.ts';
 
 /** A gRPC status code from SwarmKit, or 'docker' for an error from the daemon itself. */
 export type SwarmErrorCode =
@@ -129,6 +130,8 @@ export interface Swarm {
 	unlockKey(): Process<string>;
 	/** Returns the control API. Throws a SwarmError if no manager is running on this node. */
 	control(): ControlApi;
+	/** Returns this manager's copy of the store, without contacting the leader. Undefined if no manager is running here. */
+	localStore(): ReadTx | undefined;
 	/**
 	 * Returns the API for attaching standalone containers to overlay networks, or undefined if the node isn't active in a
 	 * swarm.

@@ -69,6 +69,7 @@ export class FakeSwarm implements Swarm {
 	*unlockKey(): Process<string> {
 		return '';
 	}
+	localStore(): undefined {}
 	attachments(): undefined {}
 	start(): void {}
 	stop(): void {}

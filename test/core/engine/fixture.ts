@@ -152,6 +152,7 @@ const noSwarm: Swarm = {
 			remoteManagers: []
 		};
 	},
+	localStore: () => undefined,
 	*info() {
 		return noSwarm.local();
 	},

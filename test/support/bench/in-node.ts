@@ -5,6 +5,7 @@ import { ClusterView } from '../../../src/core/view/cluster.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
+import { differencesOf } from '../../../src/cli/lessons/differences.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { testLesson } from '../../../src/cli/lessons/test.ts';
 import { median } from './figures.ts';
@@ -92,6 +93,8 @@ export interface LessonCost {
 	play: number;
 	/** Real milliseconds to test the lesson with 32 seeds. */
 	test: number;
+	/** Real milliseconds for the first "Compare with a solution" in the last step, which plays the solutions, and for the next. */
+	compare: number[];
 	commands: number;
 }
 
@@ -104,10 +107,16 @@ export function lessonCost(lesson: Lesson): LessonCost {
 		playAll(lesson);
 		return performance.now() - begun;
 	});
-	return { play: median(plays), test, commands: report.commands };
+	const solved = playAll(lesson);
+	const compare = [1, 2].map(() => {
+		const begun = performance.now();
+		differencesOf(solved);
+		return performance.now() - begun;
+	});
+	return { play: median(plays), test, compare, commands: report.commands };
 }
 
-function playAll(lesson: Lesson, listener: (event: TracedEvent) => void = () => {}): void {
+function playAll(lesson: Lesson, listener: (event: TracedEvent) => void = () => {}): LessonPlay {
 	const play = new LessonPlay(lesson);
 	play.world.sim.trace.listen(listener);
 	for (const [index, step] of lesson.steps.entries()) {
@@ -115,4 +124,5 @@ function playAll(lesson: Lesson, listener: (event: TracedEvent) => void = () => 
 		if (step.solutions[0]) play.attempt(step.solutions[0]);
 		play.untilDone();
 	}
+	return play;
 }

@@ -281,6 +281,8 @@ async function bench(argv: readonly string[]): Promise<void> {
 			{ what: `record and hash an event (${events.events} events)`, value: events.emit, unit: 'µs' },
 			{ what: 'update the facts with an event', value: events.fold, unit: 'µs' },
 			{ what: 'run the Pi lesson once', value: tested.play, unit: 'ms' },
+			{ what: "compare with a solution in the Pi lesson's last step", value: tested.compare[0]!, unit: 'ms' },
+			{ what: 'compare again', value: tested.compare[1]!, unit: 'ms' },
 			{ what: `test the Pi lesson (32 seeds, ${tested.commands} commands)`, value: tested.test, unit: 'ms' },
 			...diagrams.flatMap(diagramFigures),
 			...momentFigures(await momentCost(browser, site)),

@@ -6,11 +6,13 @@
 	import { tick, untrack, type Snippet } from 'svelte';
 	import { nameOf, textAttributes } from '../../../core/locale/language-tags.ts';
 	import { checksOf, solutionOf, type Block } from '../../../core/lesson/lesson-types.ts';
+	import { canCompare } from '../../../core/lesson/compare/can-compare.ts';
 	import { isCopy } from '../../../core/lesson/guide/copy-names.ts';
 	import { isFileInput } from '../../../core/world/file-inputs.ts';
 	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { resolveMarkLink } from '../../simulation/session/highlights.ts';
+	import { comparisonKey } from '../../simulation/session/notes.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { isSingleFile } from '../../routing/remote-lesson.ts';
@@ -20,7 +22,7 @@
 	import { allowsNextCard, isObstacle } from '../../../core/lesson/guide/finding.ts';
 	import Goals from './goals/Goals.svelte';
 	import LessonFoot from './navigation/LessonFoot.svelte';
-	import { ENDING, INCIDENT, KEPT_FILES, LESSON_EXTRAS } from './lazy.ts';
+	import { COMPARISON, ENDING, INCIDENT, KEPT_FILES, LESSON_EXTRAS } from './lazy.ts';
 	import { highlightFromText } from './highlight-from-text.ts';
 	import { useNarrow } from './narrow.ts';
 	import Prose from './Prose.svelte';
@@ -118,12 +120,35 @@
 		return () => (workspace.onHint = undefined);
 	});
 
+	let hasComparison = $derived(lessonNav.isSimulated && !settings.isPresenting && canCompare(lesson, step));
+	/** The list would give an open prediction away, and has nothing to explain in a complete step. */
+	let mayCompare = $derived(hasComparison && !guide.isAsked && !guide.canLeave);
+	let comparison = $derived(mayCompare && !!session.notes.hints[comparisonKey(step.id)] && COMPARISON.current);
+	/** The step whose comparison the learner has just asked for, until it has been scrolled into view. */
+	let comparisonAskedIn = $state<string>();
+
+	async function openComparison(): Promise<void> {
+		const { id } = step;
+		const lessonId = lesson.id;
+		if (narrow) workspace.showLesson();
+		session.notes.hints[comparisonKey(id)] = 1;
+		session.notes.onChange();
+		comparisonAskedIn = id;
+		const extras = await LESSON_EXTRAS.request().catch(() => undefined);
+		if (!frame) extras?.recordHint(lessonId, id);
+	}
+
+	$effect(() => {
+		workspace.onCompare = mayCompare ? () => void openComparison() : undefined;
+		return () => (workspace.onCompare = undefined);
+	});
+
 	// True once the step's goals are reached, which triggers saving progress. Merely opening a lesson saves nothing.
 	let reached = $derived(
 		guide.isDone && checksOf(step).length > 0 && session.phase === 'live' && !session.playback.status.replaying
 	);
 	$effect(() => {
-		if (reached || Object.keys(session.notes.answers).length > 0 || linesShown > 0)
+		if (reached || Object.keys(session.notes.answers).length > 0 || session.notes.isAssisted(step.id))
 			untrack(() => saving.saveProgress());
 	});
 
@@ -269,6 +294,16 @@
 				/>
 			{/if}
 		{/if}
+		{#if comparison}
+			{#key step}
+				<comparison.default
+					{session}
+					{announcer}
+					isAsked={comparisonAskedIn === step.id}
+					onshown={() => (comparisonAskedIn = undefined)}
+				/>
+			{/key}
+		{/if}
 		{#if nothingThere}<p class="nothing" {@attach bringIntoView}>{settings.t.hint.nothingThere}</p>{/if}
 		{#if classwork && isAtEnd && isLow}<classwork.HandIn isBrief />{/if}
 	</StepScroller>
@@ -279,6 +314,7 @@
 			{frame}
 			{goal}
 			onturn={(...turn) => void goToStep(...turn)}
+			{hasComparison}
 			onhint={nextHint}
 			onsolution={hasSolution ? nextLine : undefined}
 		/>

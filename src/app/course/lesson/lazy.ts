@@ -16,6 +16,7 @@ export const PRINT = new Lazy(async () => {
 export const INCIDENT = new Lazy(() => import('./incident/incident.ts'));
 export const TESTING = new Lazy(() => import('./testing/testing.ts'));
 export const OBSTACLE = new Lazy(() => import('./obstacle/obstacle.ts'));
+export const COMPARISON = new Lazy(() => import('./compare/Comparison.svelte'));
 /** The note that brings back the learner's version of a file. */
 export const KEPT_FILES = new Lazy(() => import('./navigation/KeptFiles.svelte'));
 export const ENDING = new Lazy(() => import('./ending/ending.ts'));

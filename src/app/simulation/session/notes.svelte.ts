@@ -24,6 +24,9 @@ const SAVED_FIELDS = [
 ] as const;
 export type SavedNotes = Pick<LessonNotes, (typeof SAVED_FIELDS)[number] | 'scroll'>;
 
+/** Returns the key under which `hints` and `lines` record a step's "Compare with a solution". */
+export const comparisonKey = (step: string): string => `${step}/compare`;
+
 /** The learner's activity in a lesson that isn't part of the simulation, such as answers and opened hints. */
 export class LessonNotes {
 	/** The learner's answers, keyed by `answerKey`. */
@@ -37,9 +40,9 @@ export class LessonNotes {
 	measured = $state<Record<string, true>>({});
 	/** Experiment results, keyed by step ID and measurement, such as 'quorum/agreement'. */
 	experiments = $state.raw<Readonly<Record<string, Measured>>>({});
-	/** The number of hints opened, by step ID. */
+	/** The number of hints opened, by step ID. A step's `comparisonKey` is 1 while its comparison is open, and 0 once that's closed. */
 	hints = $state<Record<string, number>>({});
-	/** The number of solution lines revealed, by step ID. Revealing any line marks the step as assisted. */
+	/** The number of solution lines revealed, by step ID. A step's `comparisonKey` is 1 once the values are shown. Either marks the step as assisted. */
 	lines = $state<Record<string, number>>({});
 	/** The lesson commands that the learner has clicked (see step-run.ts). */
 	clicks = $state<Record<string, string>>({});
@@ -109,14 +112,18 @@ export class LessonNotes {
 	}
 
 	isAssisted(step: string): boolean {
-		return (this.lines[step] ?? 0) > 0;
+		return (this.lines[step] ?? 0) > 0 || comparisonKey(step) in this.lines;
+	}
+
+	isHinted(step: string): boolean {
+		return (this.hints[step] ?? 0) > 0 || comparisonKey(step) in this.hints;
 	}
 
 	/** Resets one step, so that it can be done again. */
 	resetStep(step: string): void {
 		for (const notes of [this.hints, this.entered, this.measured, this.diagnosis, this.played, this.skipped])
 			delete notes[step];
-		for (const notes of [this.answers, this.shrunk])
+		for (const notes of [this.answers, this.shrunk, this.hints])
 			for (const key of Object.keys(notes)) if (key.startsWith(`${step}/`)) delete notes[key];
 		const others = Object.entries(this.experiments).filter(([key]) => !key.startsWith(`${step}/`));
 		this.experiments = Object.fromEntries(others);

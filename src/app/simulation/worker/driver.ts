@@ -1,6 +1,7 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { StackFinding } from '../../../core/docker/compose/check.ts';
 import type { DrillResult } from '../../../core/drill/command.ts';
+import type { Difference, Visible } from '../../../core/lesson/compare/difference.ts';
 import type { BlameTrial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
 import type { Problem } from '../../../core/view/diagnosis/problem.ts';
 import type { Future } from '../../../core/lesson/guide/look-ahead.ts';
@@ -160,6 +161,12 @@ export class Driver {
 	async runSolutions(): Promise<StepRun[]> {
 		const { runInBackground, runSolutions } = await loadTests();
 		return runInBackground(this.timeTravel.createFresh(false), runSolutions, this.pacer, this.host);
+	}
+
+	/** Lists where the present differs from the nearest solution of the current step. */
+	async compare(visible: Visible): Promise<Difference[]> {
+		const { compareInBackground } = await withRetry(() => import('./compare-worlds.ts'));
+		return compareInBackground(visible, this.pacer, this.host);
 	}
 
 	/** Finds out on a copy what happens to the open goal if the learner only waits. */

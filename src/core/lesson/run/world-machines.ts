@@ -26,7 +26,7 @@ export class WorldMachines implements Machines {
 		private readonly world: Pick<
 			World,
 			'sim' | 'view' | 'run' | 'fault' | 'enterStep' | 'readFile' | 'writeFile' | 'fileChanges' | 'recording'
-		>,
+		> & { inside?: World },
 		private readonly limitMs = COMMAND_LIMIT_MS
 	) {}
 
@@ -36,6 +36,11 @@ export class WorldMachines implements Machines {
 
 	get cluster(): World['view'] {
 		return this.world.view;
+	}
+
+	/** The whole world, which the page's worker passes in a wrapper. It must only be read. */
+	get inside(): World {
+		return this.world.inside ?? (this.world as World);
 	}
 
 	/** The retained trace. */

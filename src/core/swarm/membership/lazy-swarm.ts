@@ -1,5 +1,6 @@
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Process } from '../../sim/process.ts';
+import type { ReadTx } from '../store/store.ts';
 import type { AttachmentApi, ControlApi, InitRequest, JoinRequest, Swarm, SwarmInfo } from '../swarm.ts';
 import type { createSwarm } from './membership.ts';
 import type { SwarmOptions } from './options.ts';
@@ -50,6 +51,10 @@ export class LazySwarm implements Swarm {
 	control(): ControlApi {
 		if (!this.membership) throw notAvailable(NO_SWARM);
 		return this.membership.control();
+	}
+
+	localStore(): ReadTx | undefined {
+		return this.membership?.localStore();
 	}
 
 	attachments(): AttachmentApi | undefined {

@@ -17,6 +17,7 @@ import {
 	type SwarmInfo
 } from '../swarm.ts';
 import { removeOtherMembers, membersOf } from '../manager/raft/force-new-cluster.ts';
+import type { ReadTx } from '../store/store.ts';
 import {
 	badRequest,
 	hasAddress,
@@ -218,6 +219,10 @@ class Membership implements Swarm {
 		const { manager } = this.runner;
 		if (manager) return manager.api;
 		throw texts.notAvailable(this.runner.isManagerPreparing ? texts.MANAGER_PREPARING : texts.NO_MANAGER);
+	}
+
+	localStore(): ReadTx | undefined {
+		return this.runner?.manager?.store;
 	}
 
 	attachments(): AttachmentApi | undefined {

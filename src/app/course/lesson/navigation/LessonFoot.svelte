@@ -27,11 +27,13 @@
 		/** Opens a step. With `takesFocus`, its heading gets the focus, which also announces it. */
 		onturn: (index: number, takesFocus: boolean, isOfferDeclined?: boolean) => void;
 		onhint: () => void;
+		/** True if the step has "Compare with a solution", even if that isn't available at the moment. */
+		hasComparison: boolean;
 		/** Reveals the solution. Undefined if the step has no solution to show. */
 		onsolution: (() => void) | undefined;
 	}
 
-	let { session, frame, goal, onturn, onhint, onsolution }: Props = $props();
+	let { session, frame, goal, onturn, onhint, hasComparison, onsolution }: Props = $props();
 	const app = useApp();
 	const { settings, lessonNav, workspace } = app;
 	const narrow = useNarrow();
@@ -106,6 +108,7 @@
 	let rows = $derived.by(() => {
 		const row = (icon: IconName, name: string, act: (() => unknown) | undefined) => ({ icon, name, act });
 		const hint = hasHints ? [row('hint', t.hint, guide.isAsked ? undefined : onhint)] : [];
+		if (hasComparison) hint.push(row('columns', settings.t.goals.compare, workspace.onCompare));
 		const film = canWatch && !hasWatchButton ? [row('play', t.watch, watch)] : [];
 		if (!isFolded) return [...hint, ...film];
 		return [

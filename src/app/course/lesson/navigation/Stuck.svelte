@@ -1,5 +1,5 @@
 <!--
-	@component The items of the "Stuck?" menu: a hint, a teacher's help, undo, restart, cheat sheet, solution and skip.
+	@component The items of the "Stuck?" menu: a hint, the comparison, a teacher's help, undo, restart, cheat sheet, solution and skip.
 	If the site knows its repository, learners can also report a problem and edit the step. None of them discards the learner's work.
 -->
 <script lang="ts">
@@ -18,7 +18,7 @@
 		session: Session;
 		/** Index of the step that the lesson begins with. */
 		first: number;
-		/** Rows to put first: the hint, and buttons that the footer has no room for. A row without `act` is disabled. */
+		/** Rows to put first: the hint, the comparison, and buttons that the footer has no room for. A row without `act` is disabled. */
 		rows: readonly { icon: IconName; name: string; act: (() => unknown) | undefined }[];
 		/** Reveals the solution. Undefined if the step has none. */
 		onsolution: (() => void) | undefined;
