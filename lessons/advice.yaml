@@ -52,11 +52,6 @@ machine-restarted:
   en: That has stopped Docker or the whole machine. Leave both running, and stop just one container of `{service}`.
   zh-CN: 刚才停掉的是 Docker 或者整台机器。让它们保持运行，只停掉 `{service}` 的一个容器。
 
-run-failed:
-  when: lastFailed('docker run') && runs('docker run').size() >= classic.placed.size()
-  en: Your last `docker run` failed. Its error message says why, so correct the command and run it again.
-  zh-CN: 上一条 `docker run` 失败了。根据报错信息改正命令，再执行一次。
-
 not-restarted:
   when: (services['{service}'].restart != 'any' || services['{service}'].maxAttempts > 0) && tasksOf('{service}').exists(t, t.state in ['failed', 'complete']) && tasksOf('{service}').filter(t, t.desired in ['ready', 'running']).size() < services['{service}'].desired
   en: A `{service}` container has stopped, and the service's restart policy doesn't allow a new one. Recreate the service without the `--restart-…` options.
@@ -86,8 +81,8 @@ look-again-later:
   zh-CN: 现在还看不到结果。先完成这一步前面的操作，等它生效之后再看一次。
 
 other-error:
-  en: Your command failed for another reason than the one this step is about. Check its spelling, and run it again.
-  zh-CN: 命令失败了，但不是这一步要演示的原因。检查拼写，再执行一次。
+  en: Your command failed for another reason than the one this step is about. Compare it with the step's command, and run it again.
+  zh-CN: 命令失败了，但不是这一步要演示的原因。对照这一步的命令，再执行一次。
 
 label-constraint-misspelled:
   when: services.{service}.constraints.exists(c, c.matches('(?i)^(nodes?[.])?lab') && !c.matches('(?i)^node[.]labels[.]'))

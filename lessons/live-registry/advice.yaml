@@ -1,7 +1,7 @@
-remote-deploy-failed:
-  when: files['{file}'].valid && lastFailed('docker stack deploy', files['{file}'].since)
-  en: Your last deploy failed. Run it on `laptop` with `--context live`, and read the error.
-  zh-CN: 上一次部署失败了。要在 `laptop` 上加 `--context live` 执行，并留意报错。
+deployed-locally:
+  when: lastDeploySaid('not a swarm manager')
+  en: That deploy didn't go to one of the swarm's managers. Run it on `laptop` with `--context live`.
+  zh-CN: 这次部署没有发给集群的管理节点。要在 `laptop` 上加 `--context live` 执行。
 
 content-changed:
   when: lastDeploySaid('only updates to Labels')

@@ -15,11 +15,6 @@ task-unhealthy:
   en: A task has failed its health check. Check the command, the port, and how long the app takes to start.
   zh-CN: 有任务没通过健康检查。核对一下检查命令、端口，以及应用启动需要多久。
 
-task-failing:
-  when: recentTasks.exists(t, t.state in ['failed', 'rejected'])
-  en: A task has failed. Its error and its service's logs say why.
-  zh-CN: 有任务失败了。原因在任务的错误信息和服务日志里。
-
 task-pending:
   when: tasks.exists(t, t.desired in ['ready', 'running'] && t.state == 'pending' && t.error != '')
   en: A task is pending, because no node meets its requirements.
@@ -100,8 +95,8 @@ good-release-refused:
 
 script-fails:
   when: "!saw('Exit code: 0.')"
-  en: The release was fine, but `deploy.sh` has to work in a new shell, where only `TAG` is set.
-  zh-CN: 这个版本没有问题，但 `deploy.sh` 必须能在只设置了 `TAG` 的新 shell 里执行成功。
+  en: "`deploy.sh` failed for a good version. The test runs it in a new shell, where only `TAG` is set."
+  zh-CN: 这个版本没有问题，`deploy.sh` 却失败了。测试是在一个新 shell 里执行它的，那里只设置了 `TAG`。
 
 old-version:
   when: "!saw('new version: 8') || !isSettled"
