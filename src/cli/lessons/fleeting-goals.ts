@@ -28,6 +28,8 @@ export function fleetingGoals(lesson: Lesson): string[] {
 			if (check.test || at === undefined || isTrue(check, play)) return [];
 			// The solution's later actions may have ended that state, so look again without them.
 			const inputs = recording.inputs.filter(({ t }) => t <= at);
+			// An action that began in the very millisecond of the tick may have caused it, or may end it.
+			if (inputs.at(-1)?.t === at) return [];
 			if (isTrue(check, new LessonPlay(lesson, { ...recording, inputs, end: at + INSTANT_MS }))) return [];
 			const problem =
 				'this goal is only true for an instant, while the cluster is on its way to another state. Ask for a state that lasts.';

@@ -132,6 +132,8 @@ test('a goal that is only true for an instant gets a warning, unless the solutio
 		expect.stringContaining('a/en.md:8: this goal is only true for an instant')
 	]);
 	expect(warnings(goal('has(services.web)') + create + card('docker service rm web'))).toEqual([]);
+	const [list, remove] = [card('docker service ls'), card('sleep 0.1; docker service rm web')];
+	expect(warnings(goal("ran('docker service ls') && has(services.web)") + create + list + remove)).toEqual([]);
 });
 
 describe('a puzzle', () => {

@@ -29,16 +29,12 @@ const RANKS: readonly Outcome['kind'][] = [
 	'stillLeads',
 	'started'
 ];
-/** For each thing that a report can say, the outcomes that would repeat it. */
-const REPEATS: Readonly<Record<string, readonly Outcome['kind'][]>> = {
-	visitors: ['visitors'],
-	fewVisitors: ['visitors'],
-	requests: ['requests'],
-	statuses: ['requests'],
-	answers: ['requests'],
-	leaderless: ['leaderless'],
-	paused: ['paused'],
-	placed: ['started']
+/** The outcome that would repeat what a report says, unless that's the outcome of the same kind. */
+const REPEATS: Readonly<Record<string, Outcome['kind']>> = {
+	fewVisitors: 'visitors',
+	statuses: 'requests',
+	answers: 'requests',
+	placed: 'started'
 };
 const IN_TURN: readonly Deed['kind'][] = ['powerOff', 'reboot', 'drain', 'restartDocker'];
 
@@ -107,7 +103,7 @@ function trialOf(take: Take, goal: TestedGoal, span: Span, verdict: Verdict): Te
 
 function listed(outcomes: readonly Outcome[], report: TestReport | undefined): Outcome[] {
 	const said = [...(report?.seen ?? []), ...(report?.state ? [report.state] : [])];
-	const repeats = said.flatMap(({ kind }) => REPEATS[kind] ?? []);
+	const repeats = said.map(({ kind }) => REPEATS[kind] ?? kind);
 	const isNews = (one: Outcome): boolean =>
 		!repeats.includes(one.kind) && !(one.kind === 'requests' && one.failed === 0 && report);
 	const best = RANKS.flatMap((kind) => outcomes.filter((one) => one.kind === kind && isNews(one)));

@@ -1,6 +1,5 @@
 // Reports what a failed test did, and what it saw of each false part of its goal. Start here.
 import { parse, type ASTNode } from '@marcbachmann/cel-js';
-import { secrecyOf } from '../puzzle.ts';
 import { textOf } from '../explain/false-parts.ts';
 import { holds } from '../expressions/evaluate.ts';
 import { parseExpression } from '../expressions/parse-expression.ts';
@@ -26,7 +25,7 @@ export function reportGoal(check: Check, runner: LessonRunner, from: number, fai
 
 	const { played, test } = failure;
 	const { now, before } = runner.snapshots();
-	const isSecret = secrecyOf(runner.lesson, runner.step) === 'incident';
+	const isSecret = runner.lesson.incident !== undefined;
 	const scene: Scene = { played, now: { ...now, test }, before, view: runner.view, isSecret };
 	const parts = conjunctsOf(parse(check.that).ast).filter(({ that }) => !holds(that, scene.now, before));
 	const output = parts.find((part) => readsField(part, 'test.output'));
