@@ -80,10 +80,6 @@ look-again-later:
   en: It's too early to see the result. Finish the earlier part of this step, wait until it has taken effect, and then look again.
   zh-CN: 现在还看不到结果。先完成这一步前面的操作，等它生效之后再看一次。
 
-other-error:
-  en: Your command failed for another reason than the one this step is about. Compare it with the step's command, and run it again.
-  zh-CN: 命令失败了，但不是这一步要演示的原因。对照这一步的命令，再执行一次。
-
 label-constraint-misspelled:
   when: services.{service}.constraints.exists(c, c.matches('(?i)^(nodes?[.])?lab') && !c.matches('(?i)^node[.]labels[.]'))
   en: A constraint of `{service}` is misspelled, so no node can meet it. A label's key starts with `node.labels.`, with an s. Correct it, and redeploy.
