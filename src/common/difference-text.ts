@@ -22,12 +22,8 @@ export function wordDifference({ place, is, values }: Difference, t: CompareText
 	const sentence = is === 'other' ? words : t.is[is](words);
 	const text = isEntry ? t.inFile(fileName(place), sentence) : sentence.replace(/^[a-z]/, (one) => one.toUpperCase());
 	const isState = kind === 'machine' || ['pushed', 'login', 'autolock'].includes(path[0] ?? '');
-	const value = (one: string): string =>
-		one === ''
-			? is === 'other' && path[0] !== 'text'
-				? t.unset
-				: t.nothing
-			: (isState && lookUp(t.states, one)) || one;
+	const empty = is !== 'other' ? t.nothing : path[0] === 'text' ? t.noLine : t.unset;
+	const value = (one: string): string => (isState && lookUp(t.states, one)) || one || empty;
 	if (!values || values.own === values.solution) return { place: text };
 	return { place: text, values: { own: value(values.own), solution: value(values.solution) } };
 }
@@ -49,9 +45,7 @@ function placeText(place: Place, isObject: boolean, t: CompareTexts): string {
 		return name === '' ? own : t.objects[kind](own);
 	}
 	const owner =
-		isObject || name === '' || ['service', 'node', 'machine', 'container', 'file'].includes(kind)
-			? own
-			: t.objects[kind](own);
+		isObject || name === '' || ['service', 'node', 'machine', 'file'].includes(kind) ? own : t.objects[kind](own);
 	const [group, key = ''] = path.slice(-2);
 	if (path.length > 1 && (group === 'environment' || group === 'labels')) return t.of(owner, t[group](code(key)));
 	return t.of(owner, lookUp(t.settings, path.join('.').replace(/^deploy\./, '')) ?? code(path.join('.')));

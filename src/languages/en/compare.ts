@@ -14,6 +14,7 @@ export const compare = {
 	secret: "A secret's content isn't shown.",
 	unset: 'not set',
 	nothing: 'nothing',
+	noLine: 'no such line',
 	of: (owner: string, setting: string): string =>
 		owner.includes(' `') ? `the ${setting} of ${owner}` : `${owner}'s ${setting}`,
 	inFile: (file: string, place: string): string => `${file}: ${place}`,
@@ -44,7 +45,7 @@ export const compare = {
 	/** The settings' names, by their path without `deploy`. Any other setting is shown as its key in a stack file. */
 	settings: {
 		image: 'image',
-		pushed: 'use of the latest pushed image',
+		pushed: 'image digest',
 		login: 'registry login',
 		mode: 'mode',
 		replicas: 'number of replicas',
@@ -106,12 +107,13 @@ export const compare = {
 		driver: 'driver',
 		options: 'options',
 		subnets: 'subnets',
-		count: 'number of running containers',
 		text: 'content',
 		autolock: 'autolock setting',
 		history: 'task history limit'
 	},
 	states: {
+		current: 'from the latest push',
+		outdated: 'from an earlier push',
 		yes: 'yes',
 		no: 'no',
 		on: 'on',

@@ -19,6 +19,7 @@ export const compare: CompareTexts = {
 	secret: '机密的内容不会显示。',
 	unset: '未设置',
 	nothing: '没有',
+	noLine: '没有这一行',
 	of: (owner, setting) => spaced(owner, '的', setting),
 	inFile: (file, place) => `${file}：${place}`,
 	is: {
@@ -47,7 +48,7 @@ export const compare: CompareTexts = {
 	labels: (name) => `标签 ${name}`,
 	settings: {
 		image: '镜像',
-		pushed: '镜像是否为最新推送的版本',
+		pushed: '镜像摘要',
 		login: '镜像仓库登录凭据',
 		mode: '模式',
 		replicas: '副本数',
@@ -109,12 +110,13 @@ export const compare: CompareTexts = {
 		driver: '驱动',
 		options: '选项',
 		subnets: '子网',
-		count: '运行中的容器数量',
 		text: '内容',
 		autolock: '自动锁定设置',
 		history: '任务历史保留条数'
 	},
 	states: {
+		current: '最近一次推送的',
+		outdated: '更早推送的',
 		yes: '是',
 		no: '否',
 		on: '开',

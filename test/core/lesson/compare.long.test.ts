@@ -214,3 +214,13 @@ it("doesn't name a machine that the solution picks by its role", () => {
 	expect(listOf(at(lesson, 'task'))).toEqual(["One machine's power (on; off)"]);
 	expect(listOf(at(lesson, 'task', { task: ['fault power off mgr3'] }))).toEqual([]);
 });
+
+it('names the machines of a loop, and ignores what a command generates', () => {
+	const line = 'openssl rand -hex 16 | docker secret create key -';
+	const loop = 'for i in 1; do docker node update --availability pause wrk$i; done';
+	const cards = fence('console', `mgr1$ ${line}`, `mgr1$ ${loop}`);
+	const play = at(lessonOf([cards, check("nodes.wrk1.availability == 'pause'")]), 'task', {
+		task: ['openssl rand -hex 16', line]
+	});
+	expect(listOf(play)).toEqual(["`wrk1`'s availability (active; pause)"]);
+});

@@ -30,8 +30,9 @@ export interface DeclaredState {
 export const keyOf = ({ kind, machine = '', name, path }: Place): string =>
 	[kind, machine, name, ...path, ''].join('\n');
 
-/** Matches the tokens, keys, IDs and times that commands leave in files, which differ between any two worlds. */
-const GENERATED = /SWM(?:TKN|KEY)-\S+|-----BEGIN[^]*|\b(?:[\da-z]{25}|[\da-f]{12,64})\b|\d\d:\d\d:\d\d[\d.]*/g;
+/** Matches the tokens, keys, hashes, IDs and times that commands generate, which differ between any two worlds. */
+const GENERATED =
+	/SWM(?:TKN|KEY)-\S+|-----BEGIN[^]*|\$2[aby]\$\S+|\b(?:[\da-z]{25}|[\da-f]{12,64})\b|\d\d:\d\d:\d\d[\d.]*/g;
 const BUILT_IN_NETWORKS = ['bridge', 'host', 'none', 'docker_gwbridge'];
 
 export function declaredState(world: World, files: readonly FileLocation[]): DeclaredState {
@@ -61,15 +62,14 @@ export function declaredState(world: World, files: readonly FileLocation[]): Dec
 		const { swarm = 'active', daemon } = view.machines.get(name) ?? {};
 		add('node', name, settingsIn({ swarm: daemon === 'up' ? swarm : 'active', role, availability, labels }), role);
 	}
-	const plain = [...view.machines.values()].flatMap(runningContainers).filter(({ taskId }) => !taskId);
-	for (const [image, { length }] of Map.groupBy(plain, (one) => one.image.replace(/:latest$/, '')))
-		add('container', image, settingsIn({ count: length }), String(length));
+	for (const { taskId, image } of [...view.machines.values()].flatMap(runningContainers))
+		if (!taskId) add('container', image.replace(/:latest$/, ''), []);
 	const { registries } = imagesView(view);
 	for (const image of registries.flatMap(({ images }) => images)) add('image', imageName(image), []);
 	for (const { spec } of store?.all('service') ?? []) {
 		const { name } = spec.annotations;
 		const isBehind = registries.some(({ behind }) => behind.some(({ service }) => service === name));
-		const settings = settingsIn({ ...asStackEntry(spec, store!), pushed: isBehind ? 'no' : 'yes' });
+		const settings = settingsIn({ ...asStackEntry(spec, store!), pushed: isBehind ? 'outdated' : 'current' });
 		add('service', name, settings, settings[0]!.shown);
 	}
 	for (const { spec } of store?.all('network') ?? []) {
@@ -84,13 +84,14 @@ export function declaredState(world: World, files: readonly FileLocation[]): Dec
 			subnets,
 			labels: ownLabels(annotations.labels)
 		};
-		add('network', annotations.name, settingsIn(settings), driver?.name);
+		if (!BUILT_IN_NETWORKS.includes(annotations.name))
+			add('network', annotations.name, settingsIn(settings), driver?.name);
 	}
 	for (const kind of ['secret', 'config'] as const)
 		for (const { spec } of store?.all(kind) ?? []) {
 			const text = fromBase64(spec.data ?? '');
 			if (kind === 'secret') state.secrets.push(text.trim());
-			add(kind, spec.annotations.name, [{ path: ['text'], value: text, shown: text }]);
+			add(kind, spec.annotations.name, textSettings(text));
 		}
 	for (const { spec } of store?.all('cluster') ?? []) {
 		const autolock = spec.encryptionConfig.autoLockManagers ? 'yes' : 'no';
@@ -151,11 +152,19 @@ function firewallOf({ files, host }: Machine): object {
 	};
 }
 
+function textSettings(text: string): Setting[] {
+	const value = text.replace(GENERATED, '…');
+	return [{ path: ['text'], value, shown: value }];
+}
+
 function fileSettings(path: string, text: string): Setting[] {
-	if (!/\.(?:ya?ml|json)$/.test(path)) {
-		const lines = text.split('\n').flatMap((line) => line.trim() || []);
-		return [{ path: ['text'], value: lines.join('\n').replace(GENERATED, '…'), shown: lines.join('\n') }];
-	}
+	if (!/\.(?:ya?ml|json)$/.test(path))
+		return textSettings(
+			text
+				.split('\n')
+				.flatMap((line) => line.trim() || [])
+				.join('\n')
+		);
 	try {
 		return settingsInFile(readYaml(text));
 	} catch (error) {

@@ -24,6 +24,7 @@ export function listDifferences(
 	solution: { start: DeclaredState; end: DeclaredState; script: string }
 ): Difference[] {
 	const isPartial = own.now.isPartial || solution.end.isPartial;
+	const picksByRole = /\b(?:leader|follower)\b|\{\{node /.test(solution.script);
 	const all = [...new Map([...solution.end.settings, ...own.now.settings])].filter(
 		([key, { kind }]) => differs(key, own.now, solution.end) && !(isPartial && IN_STORE.includes(kind))
 	);
@@ -33,7 +34,8 @@ export function listDifferences(
 		const mode = key.replace(/\nreplicas\n$/, '\nmode\n');
 		if (all.some(([other]) => other !== key && (key.startsWith(other) || other === mode))) return [];
 		const [mine, theirs] = [own.now.settings.get(key), solution.end.settings.get(key)];
-		const isObject = value === '' && !['environment', 'labels'].includes(place.path.at(-2) ?? '');
+		const isObject =
+			value === '' && place.path[0] !== 'text' && !['environment', 'labels'].includes(place.path.at(-2) ?? '');
 		const isInvalid = value === 'invalid' && place.path.length === 0;
 		const is = isInvalid ? 'invalid' : !isObject || (mine && theirs) ? 'other' : mine ? 'extra' : 'missing';
 		const isScratchFile = place.kind === 'file' && place.path.length === 0 && !theirs;
@@ -44,7 +46,8 @@ export function listDifferences(
 		const [a = '', b = ''] = [mine?.shown, theirs?.shown];
 		const isSecret = place.kind === 'secret' || secrets.some((text) => a.includes(text) || b.includes(text));
 		const values = isSecret ? {} : { values: { own: linesOnlyIn(a, b), solution: linesOnlyIn(b, a) } };
-		const isByChance = ['node', 'machine'].includes(place.kind) && isItsChange && !solution.script.includes(place.name);
+		const isByChance =
+			['node', 'machine'].includes(place.kind) && isItsChange && picksByRole && !solution.script.includes(place.name);
 		return [{ place, is, ...values, isByChance, rank: relevance + (isOwnChange ? RELEVANCE.ownChange : 0) }];
 	});
 	return merged(found)
