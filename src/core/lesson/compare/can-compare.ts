@@ -13,7 +13,7 @@ export function canCompare(lesson: Lesson, step: Step): boolean {
 }
 
 function writesWholeFile({ cluster }: Lesson, action: Action): boolean {
-	if (action.type === 'command') return /<<-? ?['"]?\w+.*\n/.test(action.text);
+	if (action.type === 'command') return action.text.includes('<<') && action.text.includes('\n');
 	if (action.type !== 'change' || !action.lines.every((line) => line.startsWith('+'))) return false;
 	const place = { machine: action.machine, path: fullPath(action.path) };
 	return action.isNew ?? cluster.files?.find((file) => isSameLocation(file, place))?.text.trim() === '';

@@ -24,7 +24,7 @@ export function listDifferences(
 	solution: { start: DeclaredState; end: DeclaredState; script: string }
 ): Difference[] {
 	const isPartial = own.now.isPartial || solution.end.isPartial;
-	const picksByRole = /\b(?:leader|follower)\b|\{\{node /.test(solution.script);
+	const picksByRole = /\bleader\b|\{\{node /.test(solution.script);
 	const all = [...new Map([...solution.end.settings, ...own.now.settings])].filter(
 		([key, { kind }]) => differs(key, own.now, solution.end) && !(isPartial && IN_STORE.includes(kind))
 	);

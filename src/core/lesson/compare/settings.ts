@@ -31,7 +31,7 @@ const IMPLIED: Readonly<Record<string, RegExp>> = {
 	constraints: /\s/g,
 	secrets: /\/run\/secrets\//g,
 	test: /^CMD(?:-SHELL)? /,
-	cpus: /(?<=\.\d+?)0+$|\.0+$/
+	cpus: /(?<=\.\d{1,9})0{1,9}$|\.0{1,9}$/
 };
 const COMMANDS = ['command', 'entrypoint', 'test'];
 
