@@ -44,7 +44,6 @@ describe("the worker's lazy modules", () => {
 				'all-programs',
 				'catalog',
 				'containers',
-				'docker-syntax',
 				'explain-goal',
 				'file-names',
 				'file-watch',
