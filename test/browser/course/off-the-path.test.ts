@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, startSandbox, useSite } from '../support/site.ts';
+import { chooseWhenStuck } from '../support/stuck-menu.ts';
 import { lookOutFor } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
@@ -33,33 +34,53 @@ it('a learner who works ahead can continue, and an earlier step shows the cluste
 	await expect.poll(() => page.locator('#diagram').textContent()).not.toContain('nginx');
 });
 
-it('one button restores a removed service, and the learner can return to their work', async () => {
+it('a card restores a removed service, and so does going back, after which the learner can return to their work', async () => {
 	const page = await site.open('#/lesson/first-swarm/scale');
 	await run(page, 'docker service ls -q | xargs docker service rm');
 	await run(page, 'touch notes.txt');
 	const notice = page.locator('#goals [data-obstacle]');
-	await expect.poll(() => notice.textContent()).toContain('This also undoes touch notes.txt.');
+	const card = notice.locator('[data-repair] button').first();
+	await expect.poll(() => card.textContent()).toContain('docker service create');
 	expect(await notice.textContent()).toContain(
 		'The service web is gone. You removed it with docker service ls -q | xargs docker service rm.'
 	);
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'step-needs');
-	await notice.getByRole('button', { name: diagnosis.goBack }).click();
+	await chooseWhenStuck(page, en.step.stuck.back);
 	await expect.poll(() => services(page)).toEqual(['web']);
 	await notice.waitFor({ state: 'detached' });
 	await page.getByRole('button', { name: en.step.kept.back }).click();
 	await expect.poll(() => services(page)).toEqual([]);
+	await card.click();
+	await page.keyboard.press('Enter');
+	await expect.poll(() => services(page)).toEqual(['web']);
+	await notice.waitFor({ state: 'detached' });
 });
 
-it("a goal stops telling the learner to wait once waiting can't help", async () => {
+it("a goal stops telling the learner to wait once waiting can't help, and going back says what else it undoes", async () => {
 	const page = await site.open('#/lesson/first-swarm/scale');
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await run(page, 'docker service update -d --replicas 6 --constraint-add node.labels.ssd==yes web');
+	await run(page, 'docker service update -d --label-add mine=yes web');
 	const goals = page.locator('#goals');
 	await expect.poll(() => goals.textContent()).toContain('no node matches node.labels.ssd==yes');
 	await goals.getByRole('button', { name: diagnosis.goBack }).waitFor();
+	expect(await goals.textContent()).toContain('This also undoes docker service update -d --label-add mine=yes web.');
 	expect(await goals.textContent()).not.toContain('still starting');
 	await site.picture(page, 'waiting-in-vain');
+});
+
+it('a failed command is quoted, and failing again brings up the comparison', async () => {
+	const page = await site.open('#/lesson/first-swarm/scale');
+	const goals = page.locator('#goals');
+	const compare = goals.getByRole('button', { name: en.goals.compare });
+	await run(page, 'docker service scale wbe=3');
+	await expect.poll(() => goals.textContent()).toContain('service wbe not found');
+	expect(await compare.count()).toBe(0);
+	await run(page, 'docker service scale wbe=3');
+	await compare.click();
+	await page.getByText("web's number of replicas").waitFor();
+	await site.picture(page, 'repeated-message');
 });
 
 it('the sandbox says why a task has no node, points at the cause, and goes back to before it', async () => {

@@ -5,6 +5,7 @@ import { obstacle } from '../../../src/languages/en/obstacle.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { stepFiles } from '../../../src/languages/en/step-files.ts';
 import { useSite } from '../support/site.ts';
+import { chooseWhenStuck } from '../support/stuck-menu.ts';
 import { waitForPage } from '../support/waits.ts';
 import { trackWorkerCalls } from '../support/worker.ts';
 import { openShortened } from './shortened-lesson.ts';
@@ -30,11 +31,6 @@ it('ticks no goal if a step is restarted while the earlier ones are still being 
 
 const run = async (page: Page, line: string): Promise<string> =>
 	(await page.evaluate((text) => window.swarmlab.run(text), line)).stdout;
-
-async function whenStuck(page: Page, name: string): Promise<void> {
-	await page.getByRole('button', { name: en.step.stuck.title }).click();
-	await page.getByRole('menuitem', { name }).click();
-}
 
 it("keeps the learner's file when they go back, and a copy of it when they restart the step", async () => {
 	const page = await openShortened(site, 'ship-finale', ['images', 'write']);
@@ -68,7 +64,7 @@ it("keeps the learner's file when they go back, and a copy of it when they resta
 		await stored.evaluate((texts) => [...new Set(texts.map((text) => text.includes('db: { image: redis }')))])
 	).toEqual([true]);
 
-	await whenStuck(page, en.step.again);
+	await chooseWhenStuck(page, en.step.again);
 	await page
 		.getByText(en.step.copied(['compose.yaml.mine']))
 		.first()
@@ -78,7 +74,7 @@ it("keeps the learner's file when they go back, and a copy of it when they resta
 	const bringBack = page.getByRole('button', { name: stepFiles.bringBack(1) });
 	await run(page, 'mv compose.yaml.mine compose.yaml');
 	await bringBack.waitFor({ state: 'detached' });
-	await whenStuck(page, en.step.again);
+	await chooseWhenStuck(page, en.step.again);
 	await bringBack.waitFor();
 	// The restart is only saved once the worker has confirmed the copy, and the worker answers in order.
 	await page.evaluate(() => window.swarmlab.recording());
@@ -92,7 +88,7 @@ it("keeps the learner's file when they go back, and a copy of it when they resta
 it("keeps a copy of the learner's file when our solution replaces it", async () => {
 	const page = await site.open('#/lesson/ship-finale/write');
 	await run(page, "echo 'services: nonsense' > compose.yaml");
-	await whenStuck(page, en.step.nextAnyway);
+	await chooseWhenStuck(page, en.step.nextAnyway);
 	await page
 		.getByText(en.step.copied(['compose.yaml.mine']))
 		.first()

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { Release } from '../../stored/releases.ts';
 import { textOf, useSite } from '../support/site.ts';
+import { chooseWhenStuck } from '../support/stuck-menu.ts';
 import { confirmLearner } from '../support/visit.ts';
 import { waitForPage } from '../support/waits.ts';
 import { withStorage } from './stored-storage.ts';
@@ -17,11 +18,6 @@ const noteOf = (page: Page) => page.getByText(en.step.otherEra('19.03', '29'));
 async function hasOldMachines(page: Page): Promise<void> {
 	await noteOf(page).waitFor();
 	expect(await engineOf(page)).toBe('19.03.13');
-}
-
-async function chooseWhenStuck(page: Page, name: string): Promise<void> {
-	await page.locator('#lesson .stuck').click();
-	await page.getByRole('menuitem', { name }).click();
 }
 
 it("restarting a step keeps the old Docker version, starting over uses today's, and both offer a way back", async () => {

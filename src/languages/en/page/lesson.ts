@@ -131,6 +131,7 @@ export const lesson = {
 		stuck: {
 			title: 'Stuck?',
 			undo: 'Undo the last command',
+			back: 'Go back to before this',
 			nothingDone: "You haven't run anything in this step",
 			kept: 'You can get your work back later',
 			lesson: 'Restart the lesson',

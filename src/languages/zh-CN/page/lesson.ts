@@ -122,6 +122,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		stuck: {
 			title: '卡住了？',
 			undo: '撤销上一条命令',
+			back: '退回到这个操作之前',
 			nothingDone: '这一步还没有执行过命令',
 			kept: '之前的操作以后还能找回',
 			lesson: '重做这节课',

@@ -12,7 +12,7 @@
 	import { giveUp, tryAnother } from '../incident/actions.ts';
 	import { incidentTexts } from '../incident/texts.ts';
 	import { FEEDBACK } from '../lazy.ts';
-	import { restartAt, restartStep } from './restart.ts';
+	import { goBackTo, restartAt, restartStep } from './restart.ts';
 
 	interface Props {
 		session: Session;
@@ -42,6 +42,12 @@
 		const act = moments.findLast(isUserAction);
 		const entry = moments.findLast(({ kind }) => kind === 'step');
 		return act && act.seq > (entry?.seq ?? 0) && session.time.canUndo ? act : undefined;
+	});
+
+	/** The input behind an obstacle, unless Undo takes back the same one. */
+	let blame = $derived.by(() => {
+		const { blame } = lessonNav.guide.help.obstacle ?? {};
+		return blame?.backTo === last?.t ? undefined : blame;
 	});
 
 	async function report(): Promise<void> {
@@ -76,6 +82,7 @@
 {/if}
 {#if lessonNav.isSimulated}
 	{@render row('undo', t.stuck.undo, last?.text ?? t.stuck.nothingDone, last && (() => session.time.undo()))}
+	{#if blame}{@render row('undo', t.stuck.back, blame.input.text, () => goBackTo(app, blame))}{/if}
 	{@render row('again', incident?.again ?? t.again, t.stuck.kept, () => restartStep(app))}
 	{#if !incident && !lessonNav.isPractice}{@render row('step-back', t.stuck.lesson, '', () =>
 			restartAt(app, first)

@@ -20,7 +20,7 @@ export async function restartStep(app: AppState): Promise<void> {
  * it. If that step was complete by then, continues with the next one.
  * @param title the title of the notice that offers to undo this
  */
-export async function goBackTo(app: AppState, blame: Blame, title: string): Promise<void> {
+export async function goBackTo(app: AppState, blame: Blame, title?: string): Promise<void> {
 	const { lessonNav } = app;
 	const { session, step } = lessonNav;
 	if (!session) return;
