@@ -6,6 +6,7 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import { redactLine } from '../../core/redaction/commands.ts';
+import { COMMANDS } from '../../core/redaction/docker-syntax.ts';
 import { redactMessage } from '../../core/redaction/messages.ts';
 import { namesIn } from '../../core/redaction/names.ts';
 import { Redactor, type KeepList } from '../../core/redaction/redactor.ts';
@@ -95,5 +96,16 @@ export class Masks {
 /** The observations that quote a service's settings or a node's labels, which may be secret on a real swarm. */
 const QUOTING: readonly Observation['kind'][] = ['variable', 'setting', 'settings', 'item', 'label', 'labels'];
 
-export const withoutValues = (explanation: Explanation): Explanation =>
-	explanation.found && QUOTING.includes(explanation.found.kind) ? {} : explanation;
+/** Returns what the browser may get of an observation. An error can repeat any word that was typed, as can a program's name. */
+function harmless(found: Observation | undefined): Observation | undefined {
+	if (found?.kind !== 'failed') return found && QUOTING.includes(found.kind) ? undefined : found;
+	const { program = '', code } = found;
+	const isDockers = program.startsWith('docker ') && COMMANDS.has(program.slice('docker '.length));
+	return { kind: 'failed', code, ...(isDockers && { program }) };
+}
+
+export function withoutValues({ falsePart: part, ...explanation }: Explanation): Explanation {
+	const [found, falsePart] = [harmless(explanation.found), harmless(part)];
+	if (explanation.found && !found) return {};
+	return { ...explanation, ...(found && { found }), ...(falsePart && { falsePart }) };
+}

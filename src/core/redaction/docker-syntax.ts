@@ -21,9 +21,9 @@ function flagOf(text: string): FlagSyntax {
 	return { name, short, type };
 }
 
-/** Maps each spelling of a command to its syntax. */
+/** Maps each spelling of a command to its syntax. If two commands share a spelling, as with `build`, the first has it. */
 export const COMMANDS: ReadonlyMap<string, CommandSyntax> = new Map(
-	table.commands.flatMap(({ paths, interspersed, flags }) => {
+	table.commands.toReversed().flatMap(({ paths, interspersed, flags }) => {
 		const command = { path: paths[0]!, interspersed, flags: flags.split(' ').filter(Boolean).map(flagOf) };
 		return paths.map((path) => [path, command] as const);
 	})

@@ -5,6 +5,8 @@
 export interface Observer {
 	/** Called when a shell or `docker exec` starts a program. */
 	started(program: StartedProgram): ProgramEnded;
+	/** Called with an error of a shell's own, such as "bash: dokcer: command not found". */
+	shellError?(machine: string, text: string): void;
 	/** Called when a program in a container starts listening on a port. */
 	listening(container: string, port: number): void;
 	/** Called when a secret has been created. `data` is its content in base64, which the trace doesn't have. */
@@ -39,6 +41,8 @@ export interface StartedProgram {
 	container: string;
 	argv: readonly string[];
 	cwd: string;
+	/** The exported variables. They're unknown on real machines and in containers. */
+	env?: ReadonlyMap<string, string> | undefined;
 	/** The version of the machine's docker client, if it's known. */
 	clientEra?: string;
 }

@@ -142,7 +142,7 @@ export interface MachineApi {
 	/** Called after each command exits, so that Swarmlab can show the learner a hint about it. */
 	advise?(words: readonly string[], code: number): void;
 	/** Notifies the simulation's `Observer` that a program is starting. */
-	started?(argv: readonly string[], cwd: string): ProgramEnded | undefined;
+	started?(argv: readonly string[], cwd: string, env?: ReadonlyMap<string, string>): ProgramEnded | undefined;
 	/** The user that a container's programs run as. Defaults to root. */
 	readonly user?: User;
 	/** Lists a container's processes. Not available on machines. */

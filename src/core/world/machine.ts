@@ -239,7 +239,7 @@ export class Machine implements LinuxMachine {
 		return this.programs.get(name) ?? (MISSING_ON_MACHINES.has(name) ? new MissingProgram(name) : undefined);
 	}
 
-	started(argv: readonly string[], cwd: string): ProgramEnded | undefined {
+	started(argv: readonly string[], cwd: string, env?: ReadonlyMap<string, string>): ProgramEnded | undefined {
 		// Show the note when the program starts, because commands like `tail -f` never exit.
 		if (argv.some((word) => /^\/var\/log\/(syslog|messages|daemon\.log)/.test(word)))
 			this.sim.notes.show(
@@ -250,6 +250,7 @@ export class Machine implements LinuxMachine {
 			container: '',
 			argv,
 			cwd,
+			env,
 			clientEra: this.clientEra.id
 		});
 	}

@@ -116,4 +116,13 @@ test("a goal's message doesn't quote the value of a variable", () => {
 	expect(withoutValues({ found: { kind: 'variable', service: 'db', name: 'PASSWORD', has: 's3cret' } })).toEqual({});
 	const count = { found: { kind: 'replicas', service: 'db', has: 2 } } as const;
 	expect(withoutValues(count)).toEqual(count);
+	const falsePart = { kind: 'label', node: 'db', key: 'password', has: 's3cret' } as const;
+	expect(withoutValues({ ...count, falsePart })).toEqual(count);
+});
+
+test("a goal's message doesn't quote an error, or a program that isn't Docker's", () => {
+	const failed = (program: string) =>
+		withoutValues({ found: { kind: 'failed', program, code: 1, error: 's3cret' } }).found;
+	expect(failed('docker login')).toEqual({ kind: 'failed', program: 'docker login', code: 1 });
+	expect([failed('s3cret'), failed('docker s3cret')]).toEqual(Array(2).fill({ kind: 'failed', code: 1 }));
 });

@@ -1,9 +1,11 @@
 // Tests what the engine says about the false parts of a goal, in lessons that have no notes.
 import { afterAll, describe, expect, it } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import { LISTS, SCALARS } from '../../../src/core/lesson/explain/facts/settings.ts';
 import { wordObservation } from '../../../src/core/lesson/explain/observation.ts';
 import type { Action } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
+import { COMMANDS } from '../../../src/core/redaction/docker-syntax.ts';
 import { observations as english } from '../../../src/languages/en/observations.ts';
 import { observations as chinese } from '../../../src/languages/zh-CN/observations.ts';
 
@@ -76,6 +78,27 @@ describe('in a step that shows its solution', () => {
 			[update('--label-add a=b')],
 			"`web` doesn't use any networks, which isn't what this step needs. Correct that with `docker service update --network-add`."
 		],
+		[
+			"'db_pw' in secrets",
+			['echo a | docker secret create shop_db_pw -'],
+			"There's no secret called `db_pw`, only one called `shop_db_pw`."
+		],
+		[
+			"converged('cache')",
+			['docker service create -d --name cache --reserve-memory 100G redis'],
+			"A task of `cache` can't be placed on any node. `docker service ps --no-trunc cache` shows why."
+		],
+		[
+			"!('wrk1' in nodes)",
+			['docker node promote wrk1', 'wait 10', 'fault power off wrk1', 'wait 40'],
+			"The swarm has no working leader, so it can't change anything."
+		],
+		[
+			"serves('api', 9090)",
+			['docker service create --name api -p 9090:80 alpine sleep 1d'],
+			"`api` is running, but its app isn't listening on any port yet."
+		],
+		['requests.exists(r, r.port == 9090)', ['curl -s mgr1:8080', update('--label-add a=b')], ''],
 		['services.api.running == 1', [update('--force')], "There's no service called `api`."],
 		["!('web' in services)", [update('--replicas 1')], 'The service `web` still exists.'],
 		["converged('web', 4)", ['docker service scale -d web=4'], 'The tasks of `web` are still starting.'],
@@ -124,7 +147,7 @@ describe('in a step that shows its solution', () => {
 		[
 			"serves('web', 9090)",
 			[update('--publish-add 9090:81'), 'wait 5'],
-			'`web` is running, but nothing answers on port 9090 so far. It leads to port 81 in the containers, so check that the app listens there.'
+			'`web` is running, but nothing answers on port 9090. It leads to port 81 in the containers, so check that the app listens there.'
 		],
 		[
 			"requests.exists(r, r.via == 'wrk1' && r.port == 9090)",
@@ -136,6 +159,11 @@ describe('in a step that shows its solution', () => {
 			"files['a.yaml'].data.services.web.deploy.replicas == 3",
 			["echo 'services: { web: { deploy: { replicas: 2 } } }' > a.yaml"],
 			'In `a.yaml`, `web` has `deploy.replicas: 2`, and needs `3`.'
+		],
+		[
+			"files['a.yaml'].deployed",
+			["echo 'ports: [' > a.yaml"],
+			"`a.yaml` isn't valid YAML. Open it in the Files tab, and look for wrong indentation, a missing quote or a repeated key."
 		],
 		["files['a.txt'].text.contains('tea')", ['echo coffee > a.txt'], "`a.txt` doesn't contain `tea`."],
 		[
@@ -159,6 +187,7 @@ describe('in a step that shows its solution', () => {
 			update('--limit-memory 200M'),
 			'`web` has no memory reservation, and needs 200 MB.'
 		],
+		["services.web.stopSignal == 'SIGINT'", update('--replicas 1'), '`web` has no stop signal, and needs `SIGINT`.'],
 		[
 			'services.web.delay == 10',
 			update('--update-delay 1s'),
@@ -245,8 +274,102 @@ it('tells learners to look again if they looked before the right moment', () => 
 	);
 });
 
+it('only recommends options that Docker has', () => {
+	const known = COMMANDS.get('service update')!.flags.map(({ name }) => `--${name}`);
+	const options = [
+		...Object.values(SCALARS).map(([, option]) => option),
+		...Object.values(LISTS).map((one) => `${one}-add`)
+	];
+	expect(options.filter((option) => option && !known.includes(option))).toEqual([]);
+});
+
+it("names a puzzle's setting if a card has it", () => {
+	const card = 'docker service create -d --name api --network back nginx';
+	const play = start({
+		that: "'back' in services.api.networks",
+		kind: 'puzzle',
+		above: fence('console', `mgr1$ ${card}`),
+		earlier: ['docker network create -d overlay back']
+	});
+	expect(messageAfter(play, card.replace(' --network back', ''))).toBe("`api` doesn't use any networks.");
+});
+
+describe('after a failed attempt', () => {
+	const that = 'services.web.running == 4';
+	const MISSPELLED = update('--replikas 4');
+	const QUOTE = 'Your last `docker service update` failed: `unknown flag: --replikas`';
+	const noted = (...items: string[]): LessonPlay =>
+		start({ that, keys: ['else:', ...items.map((one) => `  - ${one}`)] });
+
+	it.each<[line: string, message: string]>([
+		[MISSPELLED, QUOTE],
+		['dokcer service scale web=4', 'Your last command failed: `bash: dokcer: command not found`'],
+		['docker service scale wbe=4', 'Your last `docker service scale` failed: `wbe: service wbe not found`'],
+		[
+			'docker service scale',
+			"Your last `docker service scale` failed: `docker: 'docker service scale' requires at least 1 argument`"
+		],
+		['docker run -d ngnix', 'Your last `docker run` failed: `pull access denied for ngnix'],
+		['docker build /tmp', 'Dockerfile: no such file or directory`'],
+		['ufw alow 80', 'Your last `ufw` failed: `ERROR: Invalid syntax`'],
+		['docker service rm web > /dev/null && false', 'failed with exit code 1.']
+	])('quotes the error of `%s`', (line, message) => {
+		expect(messageAfter(start({ that }), line, 'ls')).toContain(message);
+	});
+
+	it.each([
+		'{ silent: true }',
+		'{ say: Mine., restart: true }',
+		'{ when: services.web.desired == 2, say: Mine., waiting: true }',
+		`{ when: "runs('docker service update').size() > 0", say: Mine. }`,
+		`{ when: "!ran('docker service update')", say: Mine. }`
+	])('quotes it instead of %s', (item) => {
+		const play = noted(item);
+		expect(messageAfter(play, MISSPELLED)).toBe(QUOTE);
+		expect([play.goals[0]!.rule, play.goals[0]!.noteKind]).toEqual(['commandFailed', undefined]);
+	});
+
+	it('keeps a note about this very error, but not for the next one', () => {
+		const play = noted(`{ when: "printed('docker service update', 'unknown flag')", say: Mine. }`);
+		expect([messageAfter(play, MISSPELLED), play.goals[0]!.rule]).toEqual(['', 'noteOnError']);
+		expect(messageAfter(play, update('--replicas four'))).toContain('invalid argument');
+	});
+
+	it('keeps a note about what the failed command has done', () => {
+		const play = noted(`{ when: "services.web.update == 'paused'", say: Mine. }`);
+		expect([messageAfter(play, update('--args false')), play.goals[0]!.rule]).toEqual(['', 'noteOnError']);
+	});
+
+	it('forgets the error after the next attempt, wherever that is made', () => {
+		const play = start({ that: "requests.exists(r, r.via == 'wrk1' && r.ok)" });
+		expect(messageAfter(play, 'curl mgr1:81')).toContain('Your last `curl` failed: `curl: (7)');
+		expect(messageAfter(play, 'curl -s mgr1:82 | grep a')).toBe(
+			'Your last request went to `mgr1:82`, and got no answer.'
+		);
+		expect(messageAfter(play, MISSPELLED)).toBe(QUOTE);
+		play.world.browse({ url: 'http://mgr1:8080/', method: 'GET', body: '' }, () => {});
+		play.until(() => false, 1000);
+		play.runner.evaluate();
+		expect(messageAfter(play)).toContain('Your last request went to `mgr1:8080`, and `web.');
+		messageAfter(play, MISSPELLED, 'wait 1');
+		play.attempt({ actions: [{ type: 'fault', text: 'power off wrk1' }] });
+		expect(messageAfter(play)).not.toBe(QUOTE);
+	});
+
+	it("adds the goal's false part from the second attempt on, unless the goal is silent", () => {
+		const [spoken, silent] = [noted('{ say: Mine. }'), noted('{ silent: true }')].map((play) =>
+			[update('--replicas 3'), MISSPELLED, update('--replicas 5')].map((line) => {
+				messageAfter(play, line);
+				return play.goals[0]!.falsePart;
+			})
+		);
+		expect(spoken).toMatchObject([undefined, { kind: 'replicas', has: 3 }, { kind: 'replicas', has: 5 }]);
+		expect(silent).toEqual([undefined, undefined, undefined]);
+	});
+});
+
 describe('where the learner has to find the answer', () => {
-	const UNTOUCHED = "This goal depends on a setting that you haven't changed yet.";
+	const UNWANTED = ", which isn't what this step needs.";
 	const earlier = [
 		'echo a | docker secret create old -',
 		'echo b | docker secret create new -',
@@ -260,22 +383,27 @@ describe('where the learner has to find the answer', () => {
 			'`web` has three replicas, and needs four.',
 			'`web` has three replicas.'
 		],
-		['services.web.reserved.memory >= 600', update('--limit-memory 600M'), UNTOUCHED],
+		['services.web.reserved.memory >= 600', update('--limit-memory 600M'), ''],
 		[
 			'services.web.reserved.memory >= 600',
 			update('--reserve-memory 60M'),
-			'The memory reservation of `web` is 60 MB.'
+			`The memory reservation of \`web\` is 60 MB${UNWANTED}`
 		],
 		[
 			"'node.role==worker' in services.web.constraints",
 			update('--constraint-add node.role==manager'),
-			'`web` has the constraint `node.role==manager`.'
+			`\`web\` has the constraint \`node.role==manager\`${UNWANTED}`
 		],
 		["!('old' in services.web.secrets)", update('--secret-add new'), '`web` still uses the secret `old`.'],
-		["!('old' in services.web.secrets)", update('--replicas 1'), UNTOUCHED],
+		["!('old' in services.web.secrets)", update('--replicas 1'), ''],
 		["!('old' in secrets)", update('--secret-rm old'), 'The secret `old` still exists.'],
 		["nodes.wrk1.availability == 'drain'", 'docker node update --availability pause wrk1', '`wrk1` is paused.'],
-		["services.api.healthcheck != ''", 'docker service create --name api nginx', UNTOUCHED],
+		["services.api.healthcheck != ''", 'docker service create --name api nginx', ''],
+		[
+			"nodes.wrk1.labels.disk == 'ssd'",
+			'docker node update --label-add disk=SSD wrk1',
+			`\`wrk1\` has the label \`disk=SSD\`${UNWANTED}`
+		],
 		["ran('docker service ps web')", update('--replicas 1'), '']
 	])('gives nothing away about %s after %s', (that, attempt, inPuzzle, inChallenge = inPuzzle) => {
 		const said = (['puzzle', 'challenge'] as const).map((kind) =>

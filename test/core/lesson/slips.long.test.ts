@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { wordObservation } from '../../../src/core/lesson/explain/observation.ts';
 import type { Slip } from '../../../src/core/lesson/explain/slip.ts';
+import { namesMistake } from '../../../src/core/lesson/guide/ranking.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { observations as english } from '../../../src/languages/en/observations.ts';
-import { slips } from '../../../src/languages/en/observations/slips.ts';
 import { observations as chinese } from '../../../src/languages/zh-CN/observations.ts';
 
 interface Task {
@@ -53,7 +53,7 @@ function start(task: Task): LessonPlay {
 /** Returns the English sentence for the slip below the goal, or '' if there is none. */
 function slipOf({ goals: [goal] }: LessonPlay): string {
 	const found = goal!.passed ? undefined : goal!.found;
-	if (!found || !(found.kind in slips)) return '';
+	if (!found || !namesMistake(goal!.rule)) return '';
 	const [text, translated] = [wordObservation(found, english), wordObservation(found, chinese)];
 	expect(translated).toMatch(/\p{Script=Han}/u);
 	expect(text + translated).not.toContain('undefined');
@@ -100,8 +100,8 @@ const PIN: Task = {
 const SECRET: Task = { cards: ['echo a | docker secret create pass -'], that: "'pass' in secrets" };
 const NETWORK: Task = { cards: ['docker network create -d overlay back'], that: "'back' in networks" };
 
-/** The slip, the task, what the learner types, a part of the message, and commands that end the slip. */
-const CASES: [string, Task, string[], string, string[]][] = [
+/** The slip, the task, what the learner types, a part of the message, commands that end the slip, and what's said then. */
+const CASES: [string, Task, string[], string, string[], string?][] = [
 	[
 		'a slip that an alternative solution repairs',
 		{ ...WEB, alternative: [SWAPPED, 'docker service rm web', CREATE] },
@@ -124,7 +124,7 @@ const CASES: [string, Task, string[], string, string[]][] = [
 		'a file on another manager',
 		{ ...STACK, cluster: '{ managers: 2, workers: 0 }' },
 		[`mgr2$ ${DEPLOY}`],
-		'`app.yaml` is on `mgr1`, not on `mgr2`',
+		'open app.yaml: no such file or directory',
 		[DEPLOY]
 	],
 	[
@@ -200,7 +200,8 @@ const CASES: [string, Task, string[], string, string[]][] = [
 		IMAGE,
 		['docker build -t shop:v1 .', 'docker push shop'],
 		'Push `shop:v1`',
-		['docker push shop:v1']
+		['docker push shop:v1'],
+		'Your last `docker push` failed: `denied: requested access to the resource is denied`'
 	],
 	['spaces in a constraint', PIN, [PIN.cards[0]!.replace('==', ' == ')], 'one word: `node.role==worker`', PIN.cards],
 	[
@@ -245,24 +246,22 @@ const CASES: [string, Task, string[], string, string[]][] = [
 		'Write `8080:80` in the file',
 		[stackFile('ports: ["8080:80"]'), DEPLOY]
 	],
-	['an invalid file', READ, [stackFile('ports: [')], "`app.yaml` isn't valid YAML", [stackFile()]],
 	[
 		'an invalid file that no goal reads',
 		STACK,
 		[stackFile('ports: ['), DEPLOY],
-		"wasn't valid YAML",
+		'failed: `yaml: line ',
 		[stackFile(), DEPLOY]
 	],
-	['a removed file', READ, ['rm app.yaml'], "There's no `app.yaml` on `mgr1`", [stackFile()]],
-	['another folder', STACK, ['cd /tmp', DEPLOY], 'Use `~/app.yaml`', ['cd', DEPLOY]],
+	['another folder', STACK, ['cd /tmp', DEPLOY], 'open app.yaml: no such file or directory', ['cd', DEPLOY]],
 	['an edit', STACK, [stackFile('hostname: a')], `haven't deployed the change yet. Run \`${DEPLOY}\``, [DEPLOY]],
-	['a deploy without a stack', STACK, ['docker stack deploy -c app.yaml'], "didn't name the stack", [DEPLOY]],
-	['a rejected key', STACK, [stackFile('replicas: 2'), DEPLOY], 'Your last deploy failed. Read', [stackFile(), DEPLOY]],
+	['a deploy without a stack', STACK, ['docker stack deploy -c app.yaml'], 'requires 1 argument`', [DEPLOY]],
+	['a rejected key', STACK, [stackFile('replicas: 2'), DEPLOY], 'replicas', [stackFile(), DEPLOY]],
 	[
 		'a misspelled option',
 		WEB,
 		[CREATE.replace('--name', '--nmae')],
-		'Your last `docker service create` failed',
+		'Your last `docker service create` failed: `unknown flag: --nmae`',
 		[CREATE]
 	],
 	[
@@ -294,6 +293,20 @@ const CASES: [string, Task, string[], string, string[]][] = [
 		['export N=2', DEPLOY]
 	],
 	[
+		'a .env that was only sourced',
+		STACK,
+		[write('.env', 'TEA=green'), EMPTY_TEA, 'source .env', DEPLOY],
+		'`TEA` was empty',
+		['export TEA', DEPLOY]
+	],
+	[
+		'a worker, in a step without commands for a manager',
+		RUN,
+		[`wrk1$ ${CREATE}`],
+		'only works on a manager',
+		['docker run -d nginx']
+	],
+	[
 		'a required variable',
 		STACK,
 		[write('.env', 'TEA=green'), stackFile('hostname: ${TEA:?}'), DEPLOY],
@@ -311,18 +324,18 @@ const CASES: [string, Task, string[], string, string[]][] = [
 		'a condition',
 		STACK,
 		[stackFile('depends_on:', '  web: { condition: service_healthy }'), DEPLOY],
-		'a `condition` in `depends_on`',
+		'depends_on must be a list',
 		[stackFile(), DEPLOY]
 	]
 ];
 
 describe('slips in a lesson without notes', () => {
-	it.each(CASES)('reports %s until it is repaired', (_, task, lines, message, repair) => {
+	it.each(CASES)('reports %s until it is repaired', (_, task, lines, message, repair, after = '') => {
 		const play = start(task);
 		type(play, lines);
 		expect(slipOf(play)).toContain(message);
 		type(play, repair);
-		expect(slipOf(play)).toBe('');
+		expect(slipOf(play)).toBe(after);
 	});
 
 	it.each([
@@ -341,7 +354,7 @@ describe('slips in a lesson without notes', () => {
 
 	it.each<[string, Task, string[]]>([
 		['an extra service', WEB, ['docker service create -d --name cache redis']],
-		['a typo in ls', WEB, ['ls /nowhere', 'docker service lss']],
+		['a typo in ls', WEB, ['ls /nowhere']],
 		['a look on a worker', WEB, ['wrk1$ docker node ls']],
 		[
 			'a card that is meant to fail',
@@ -351,11 +364,6 @@ describe('slips in a lesson without notes', () => {
 		["a program's own option", { ...WEB, cards: [`${CREATE} --name x`] }, [`${CREATE} --name y`]],
 		['an option that many programs have', WEB, [`${CREATE} mysql --user root`]],
 		["an option that only resembles Docker's", WEB, [`${CREATE} --log-level=debug`]],
-		[
-			'a failure after the command has worked',
-			{ ...WEB, that: 'services.web.desired == 2' },
-			[CREATE, `${CREATE} `.replace('-d', '--detach')]
-		],
 		["an earlier step's service", { ...WEB, earlier: [SWAPPED.replace('web', 'site')] }, ['ls']],
 		[
 			'an empty variable that the step shows on purpose',

@@ -16,8 +16,10 @@ export interface GoalAttempt {
 	view: ClusterView;
 	/** The virtual time, in seconds, from which the learner's commands count as attempts at this goal. */
 	since: number;
-	/** Returns a file's text. Returns undefined if it doesn't exist, and on real machines. */
+}
+
+/** The files of simulated machines. Real ones have none that we can read. */
+export interface Disks {
 	readFile(machine: string, path: string): string | undefined;
-	/** Returns the changes to the machines' files. There are none on real machines. */
 	fileChanges(): FileChange[];
 }

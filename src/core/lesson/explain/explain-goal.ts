@@ -1,77 +1,81 @@
-// Explains an open goal for which the lesson has no note. Start here.
+// Picks what the worker says about an open goal, by trying its rules in the order of `guide/ranking.ts`. Start here.
 import type { CommandView } from '../../view/cluster.ts';
 import type { CheckResult } from '../expressions/evaluate.ts';
-import { checksOf, type Step } from '../lesson-types.ts';
-import type { LessonRunner, StepState } from '../run/runner.ts';
-import { secrecyOf } from '../puzzle.ts';
-import type { GoalAttempt } from './attempt.ts';
-import { goalFacts } from './goal-facts.ts';
+import { ERROR_RULES, SLIP_RULES } from '../guide/ranking.ts';
+import type { LessonRunner } from '../run/runner.ts';
+import type { Disks } from './attempt.ts';
+import { explainsError, trackNote } from './errors.ts';
+import { goalFacts, ruleOf } from './goal-facts.ts';
 import type { GoalFact } from './goal-fact.ts';
-import { slipIn } from './slips.ts';
+import type { Observation } from './observation.ts';
+import { RECOGNISERS } from './slips.ts';
+import { workIn, type Work } from './work.ts';
 
-export type Explanation = Pick<CheckResult, 'found' | 'rule' | 'falsePart' | 'noteKind'>;
+/** Replaces these fields of the goal's state. A field that's set to undefined is cleared. */
+export type Explanation = {
+	[Key in 'found' | 'rule' | 'falsePart' | 'noteKind' | 'waitsUntil']?: CheckResult[Key] | undefined;
+};
 
 /** Explains a goal of the runner's current step. Says nothing until the learner has tried to reach it. */
-export function explainGoal(
-	runner: LessonRunner,
-	goal: number,
-	disks?: Pick<GoalAttempt, 'readFile' | 'fileChanges'>
-): Explanation {
-	const { lesson, step, view } = runner;
+export function explainGoal(runner: LessonRunner, goal: number, disks?: Disks): Explanation {
 	const state = runner.state.steps[runner.state.current]!;
-	if (state.checks[goal]!.note !== undefined || state.checks[goal]!.waitsUntil) return {};
-	const last = view.commands.at(-1);
-	if (state.editedAt === undefined && (last?.at ?? -1) < state.enteredAt) return {};
-	const since = shownAt(step, state, goal);
-	const check = checksOf(step)[goal]!;
-	const secrecy = secrecyOf(lesson, step);
-	const attempt: GoalAttempt = {
-		lesson,
-		step,
-		check,
-		secrecy,
-		...runner.snapshots(),
-		view,
-		since: since / 1000,
-		readFile: (machine, path) => disks?.readFile(machine, path),
-		fileChanges: () => disks?.fileChanges() ?? []
+	const { note, say, waitsUntil } = state.checks[goal]!;
+	const noteAt = trackNote(state, goal, runner.sim.now);
+	const work = workIn(runner, goal, disks);
+	const isRepeated = (state.attempts ?? 0) >= 2 && (note === undefined || say !== '');
+	const beside = (found?: Observation): Explanation => {
+		const falsePart = isRepeated ? goalFacts(work).find((fact) => addsTo(found, fact, work)) : undefined;
+		return falsePart ? { falsePart } : {};
 	};
-	const slip = slipIn(attempt);
-	if (slip) return { ...slip, ...(slip.found.removes && { noteKind: 'removes' }) };
-	const commands = view.commands.filter(({ at }) => at >= since);
-	const hasEdited = (state.editedAt ?? -1) >= since;
-	const facts = goalFacts(attempt);
-	const [fact] = facts;
-	if (fact?.kind === 'waiting') return { found: fact, rule: 'falsePart', noteKind: 'waiting' };
+	const firstOf = (rules: readonly (keyof typeof RECOGNISERS)[]): Explanation | undefined => {
+		for (const rule of rules) {
+			const found = RECOGNISERS[rule](work);
+			if (found)
+				return { found, rule, noteKind: 'removes' in found && found.removes ? 'removes' : undefined, ...beside(found) };
+		}
+		return undefined;
+	};
+	if (work.failed || work.unanswered) {
+		if (explainsError(work, state.checks[goal]!, noteAt)) return { rule: 'noteOnError', ...beside() };
+		return { ...firstOf(ERROR_RULES.filter((rule) => rule !== 'noteOnError')), waitsUntil: undefined };
+	}
+	if (note !== undefined) return beside();
+	if (waitsUntil || (!work.isTried && work.commands.length === 0)) return {};
+	return firstOf(SLIP_RULES) ?? bestFact(work);
+}
+
+function bestFact(work: Work): Explanation {
+	const facts = goalFacts(work);
+	const [found] = facts;
+	if (!found) return {};
+	const rule = ruleOf(found);
+	if (rule === 'waiting') return { found, rule, noteKind: 'waiting' };
 	// Looking around is no attempt, unless the goal asks for it.
 	const hasLooked = facts.some((one) => one.kind === 'program' && one.is !== 'unrun');
-	const hasTried = hasEdited || commands.some(({ hasWritten, hasActed, code }) => hasWritten ?? hasActed ?? code);
-	if (!fact || !(hasTried || hasLooked) || (isAtWork(last, view.now) && !isLasting(fact))) return {};
-	if (fact.kind === 'file' && fact.is !== 'unchanged') return { found: fact, rule: 'notDeployed' };
-	return { found: fact, rule: 'falsePart', ...(asksToRemove(fact) && { noteKind: 'removes' }) };
+	if (!(work.isTried || hasLooked) || !isLasting(found, work)) return {};
+	const removes = found.kind === 'present' || ('repair' in found && found.repair?.by === 'recreating');
+	return { found, rule, ...(removes && { noteKind: 'removes' }) };
+}
+
+/** Returns true if a fact is worth reading beside another message. */
+function addsTo(found: Observation | undefined, fact: GoalFact, work: Work): boolean {
+	const isImplied =
+		JSON.stringify(fact) === JSON.stringify(found) ||
+		(ruleOf(fact) === 'undeployedFile' &&
+			(found?.kind === 'notDeployed' || work.failure?.name === 'docker stack deploy')) ||
+		(ruleOf(fact) === 'look' && (work.failed ?? work.unanswered) !== undefined);
+	return !isImplied && ruleOf(fact) !== 'waiting' && isLasting(fact, work);
 }
 
 /** How long a command may take to show that it changes something, in virtual ms. */
 const START_MS = 1000;
 
-const isAtWork = (command: CommandView | undefined, now: number): boolean =>
-	command !== undefined &&
-	command.code === undefined &&
-	(command.hasWritten ?? command.hasActed ?? now - command.at < START_MS);
+const isAtWork = ({ code, hasWritten, hasActed, at }: CommandView, now: number): boolean =>
+	code === undefined && (hasWritten ?? hasActed ?? now - at < START_MS);
 
-/** Returns true for what a command that's waiting for a service won't change anymore. */
-const isLasting = (fact: GoalFact): boolean =>
+/** Returns false for a fact that a running command may still put right. */
+const isLasting = (fact: GoalFact, { commands, view }: Work): boolean =>
+	!commands.slice(-1).some((command) => isAtWork(command, view.now)) ||
 	['tasks', 'noImage', 'setting', 'settings', 'item', 'variable', 'target'].includes(fact.kind) ||
 	(fact.kind === 'replicas' && fact.has > 0) ||
 	(fact.kind === 'update' && fact.is === 'paused');
-
-const asksToRemove = (fact: GoalFact): boolean =>
-	fact.kind === 'present' || ('repair' in fact && fact.repair?.by === 'recreating');
-
-/** Returns the virtual time at which a goal's part of the step appeared. What was done earlier wasn't aimed at it. */
-function shownAt({ gates = [] }: Step, { checks, enteredAt }: StepState, goal: number): number {
-	const times = gates.map(({ awaited }) =>
-		awaited.type === 'goal' && awaited.index < goal ? (checks[awaited.index]!.at ?? 0) : 0
-	);
-	return Math.max(enteredAt, ...times);
-}

@@ -1,5 +1,6 @@
 // The things that the engine can say about a goal's false parts. They contain no clocks or counters of events, so that a
 // message only changes when its meaning does.
+import type { ListSetting, ScalarSetting } from './facts/settings.ts';
 
 /** The value that a goal asks for. It's left out wherever the learner has to find it. */
 export interface Need<Value = number> {
@@ -8,29 +9,6 @@ export interface Need<Value = number> {
 }
 
 export type ObjectKind = 'service' | 'network' | 'secret' | 'config' | 'node' | 'file';
-
-export type ScalarSetting =
-	| 'image'
-	| 'mode'
-	| 'hostname'
-	| 'logDriver'
-	| 'healthcheck'
-	| 'order'
-	| 'onFailure'
-	| 'restart'
-	| 'parallelism'
-	| 'rollbackParallelism'
-	| 'maxPerNode'
-	| 'maxAttempts'
-	| 'delay'
-	| 'monitor'
-	| 'grace'
-	| 'reserved.memory'
-	| 'reserved.cpus'
-	| 'limit.memory'
-	| 'limit.cpus';
-
-export type ListSetting = 'ports' | 'networks' | 'secrets' | 'configs' | 'constraints' | 'spread' | 'mounts' | 'env';
 
 /** How to change a service: with a command, with an option that still needs its value, in its stack's file, or from scratch. */
 export type Repair = { by: 'command' | 'option'; text: string } | { by: 'file' | 'recreating' };
@@ -55,7 +33,8 @@ export type MachineState =
 export type Availability = 'active' | 'pause' | 'drain';
 
 export type GoalFact =
-	| { kind: 'absent'; object: ObjectKind; name: string }
+	/** `inStack` is a new object that has this name with a stack's prefix. */
+	| { kind: 'absent'; object: ObjectKind; name: string; inStack?: string }
 	| { kind: 'present'; object: ObjectKind; name: string }
 	| { kind: 'container'; name: string; machine: string; isRunning: boolean }
 	| { kind: 'replicas'; service: string; has: number; needs?: Need; repair?: Repair }
@@ -79,7 +58,7 @@ export type GoalFact =
 	| { kind: 'publishMode'; service: string; isHost: boolean }
 	| { kind: 'sharedNetwork'; services: [string, string]; isShared: boolean }
 	| { kind: 'unpublished'; port: number }
-	| { kind: 'silentPort'; service: string; port: number; target: number; machine?: string }
+	| { kind: 'silentPort'; service: string; port: number; target: number; machine?: string; isStarting: boolean }
 	| { kind: 'machine'; name: string; is: MachineState }
 	| { kind: 'availability'; node: string; has: Availability; needs?: Availability }
 	| { kind: 'label'; node: string; key: string; has?: string; needs?: string }
@@ -94,12 +73,10 @@ export type GoalFact =
 	| { kind: 'key'; file: string; service?: string; key: string; has?: string; needs?: string }
 	| { kind: 'noTraffic'; command?: string }
 	| { kind: 'visitorsFailing' }
-	| { kind: 'program'; command: string; is: 'unrun' | 'different' | 'failed' | 'early' | 'inconclusive' }
+	| { kind: 'program'; command: string; is: 'unrun' | 'different' | 'early' | 'inconclusive' }
 	| { kind: 'noRequest' }
 	/** `status` is 0 if there was no answer. */
 	| { kind: 'request'; via: string; port: number; status: number; task: string }
-	/** The goal is about something that the learner has to find, and hasn't changed. */
-	| { kind: 'untouched' }
 	| {
 			kind: 'waiting';
 			on:

@@ -1,49 +1,31 @@
-// Recognises the mistakes that people make in any lesson. docs/lessons/slips.md lists them for authors.
-import { ERROR_RULES, SLIP_RULES, type Rule } from '../guide/ranking.ts';
-import type { GoalAttempt } from './attempt.ts';
-import type { Slip } from './slip.ts';
-import { commandFailed, optionAfterRunImage, optionAfterServiceImage, splitConstraint } from './slips/command-line.ts';
-import { dependsOnCondition, quotedEnv, unreadEnv } from './slips/compose-habits.ts';
-import { joinOnMember, joinPending, straySwarm, wrongToken } from './slips/joining.ts';
-import { notManager, unreachedContainer, wrongMachine } from './slips/machines.ts';
-import { wrongName, wrongPush, wrongStack, wrongTag } from './slips/names.ts';
-import { swappedContainerPorts, swappedServicePorts } from './slips/ports.ts';
-import { deployFailed, invalidFile, missingFile, notDeployed } from './slips/stack-files.ts';
-import { workIn, type Work } from './slips/work.ts';
+// The function behind each rule for an error or a slip. docs/lessons/slips.md lists them for authors.
+import type { ERROR_RULES, SLIP_RULES } from '../guide/ranking.ts';
+import { commandFailed, requestFailed } from './errors.ts';
+import type { Observation } from './observation.ts';
+import * as commandLine from './slips/command-line.ts';
+import * as composeHabits from './slips/compose-habits.ts';
+import * as joining from './slips/joining.ts';
+import * as machines from './slips/machines.ts';
+import * as names from './slips/names.ts';
+import * as ports from './slips/ports.ts';
+import { notDeployed } from './slips/stack-files.ts';
+import type { Work } from './work.ts';
 
-const RECOGNISERS = {
-	straySwarm,
-	joinPending,
-	joinOnMember,
-	wrongToken,
-	notManager,
-	unreachedContainer,
-	missingFile,
-	wrongMachine,
-	splitConstraint,
-	optionAfterServiceImage,
-	optionAfterRunImage,
-	wrongStack,
-	wrongName,
-	wrongTag,
-	wrongPush,
-	invalidFile,
-	dependsOnCondition,
-	unreadEnv,
-	deployFailed,
-	quotedEnv,
-	swappedServicePorts,
-	swappedContainerPorts,
-	notDeployed,
-	commandFailed
-} satisfies Partial<Record<Rule, (work: Work) => Slip | undefined>>;
+type Recogniser = (work: Work) => Observation | undefined;
+type Name = Exclude<(typeof ERROR_RULES | typeof SLIP_RULES)[number], 'noteOnError'>;
 
-/** Returns the slip that plausibly keeps a goal open, if there is one. */
-export function slipIn(attempt: GoalAttempt): { found: Slip; rule: Rule } | undefined {
-	const work = workIn(attempt);
-	for (const rule of [...SLIP_RULES, ...ERROR_RULES]) {
-		const found = RECOGNISERS[rule](work);
-		if (found) return { found, rule };
-	}
-	return undefined;
-}
+/** Limits a slip to the failures of the program that it looks at. */
+const ifFailed =
+	(program: string, recognise: Recogniser): Recogniser =>
+	(work) =>
+		work.failure?.name === program ? recognise(work) : undefined;
+
+export const RECOGNISERS: Readonly<Record<Name, Recogniser>> = {
+	...{ ...commandLine, ...composeHabits, ...joining, ...machines, ...names, ...ports },
+	...{ notDeployed, requestFailed, commandFailed },
+	joinTimedOut: ifFailed('docker swarm join', joining.joinPending),
+	failedOnWrongMachine: machines.wrongMachine,
+	failedRunOption: ifFailed('docker run', commandLine.optionAfterRunImage),
+	failedPush: ifFailed('docker push', names.wrongPush),
+	failedWithoutEnv: ifFailed('docker stack deploy', composeHabits.unreadEnv)
+};

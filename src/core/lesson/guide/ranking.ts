@@ -2,23 +2,30 @@
 // `lesson test --messages` prints its name. The worker tries the rules that read the snapshot (`../explain`), and passes
 // the first that applies to the page, which tries the others (`findings.ts`).
 
-/** The rules for an attempt that has failed. */
-export const ERROR_RULES = ['commandFailed'] as const;
+/** The rules for an attempt that has failed. A note or a slip only speaks if it explains this very error. */
+export const ERROR_RULES = [
+	'noteOnError',
+	'joinTimedOut',
+	'joinOnMember',
+	'notManager',
+	'unreachedContainer',
+	'failedOnWrongMachine',
+	'splitConstraint',
+	'failedRunOption',
+	'failedPush',
+	'failedWithoutEnv',
+	'requestFailed',
+	'commandFailed'
+] as const;
 
-/** The rules that name a mistake. A cause comes before the failures that follow from it. */
+/** The rules that name a mistake. A cause comes before what follows from it. */
 export const SLIP_RULES = [
 	// Who is in which swarm
 	'straySwarm',
 	'joinPending',
-	'joinOnMember',
 	'wrongToken',
-	// Where a command ran
-	'notManager',
-	'unreachedContainer',
-	'missingFile',
+	// Where and how a command ran
 	'wrongMachine',
-	// How it was written
-	'splitConstraint',
 	'optionAfterServiceImage',
 	'optionAfterRunImage',
 	'wrongStack',
@@ -26,15 +33,20 @@ export const SLIP_RULES = [
 	'wrongTag',
 	'wrongPush',
 	// What the stack file says
-	'invalidFile',
-	'dependsOnCondition',
 	'unreadEnv',
-	'deployFailed',
 	'quotedEnv',
 	'swappedServicePorts',
 	'swappedContainerPorts',
 	'notDeployed'
 ] as const;
+
+/**
+ * The rules for a goal's false parts. A file has to be right before it's deployed, waiting only helps if nothing else is
+ * wrong, and looking only makes sense afterwards.
+ */
+export const FACT_RULES = ['fileContent', 'undeployedFile', 'falsePart', 'taskTrouble', 'waiting', 'look'] as const;
+
+export type FactRule = (typeof FACT_RULES)[number];
 
 export const RANKING = [
 	// Docker speaks first.
@@ -59,7 +71,7 @@ export const RANKING = [
 	'generalNote',
 	...SLIP_RULES,
 	'cardsBeingFollowed',
-	'falsePart',
+	...FACT_RULES,
 	'repeatedSilence',
 	// The goals are reached.
 	'remainingWork',
@@ -69,6 +81,8 @@ export const RANKING = [
 export type Rule = (typeof RANKING)[number];
 
 export const isErrorRule = (rule: Rule | undefined): boolean => ERROR_RULES.some((one) => one === rule);
+
+export const isFactRule = (rule: Rule | undefined): boolean => FACT_RULES.some((one) => one === rule);
 
 /** Returns true for a rule about one particular mistake, which then stands in for a diagnosis. */
 export const namesMistake = (rule: Rule | undefined): boolean =>

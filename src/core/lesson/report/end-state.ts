@@ -46,9 +46,7 @@ export function endStateOf(check: Check, runner: LessonRunner, from: number): { 
 		now,
 		before,
 		view,
-		since: from / 1000,
-		readFile: () => undefined,
-		fileChanges: () => []
+		since: from / 1000
 	});
 	if (!fact) return {};
 	// An incident's settings are its secret, even if a test's deploy has changed them.

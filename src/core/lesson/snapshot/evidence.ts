@@ -8,7 +8,8 @@ import type { Observer, StartedProgram } from '../../sim/observer.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { ClusterView, SeenEvent } from '../../view/cluster.ts';
 import type { FileWatch } from '../files/file-watch.ts';
-import { saveOutput } from './program-output.ts';
+import { listeningPorts } from './open-ports.ts';
+import { saveEnvironment, saveOutput } from './program-output.ts';
 import { dockerWords, programFacts, type ProgramFacts } from './programs.ts';
 import { FACT_READERS, isUp, type ClusterFacts, type ServiceFacts } from './snapshot.ts';
 import { applyParsedCommand } from './spellings.ts';
@@ -49,8 +50,6 @@ export class Evidence {
 	private readonly ended: { program: ProgramFacts; seq: number }[] = [];
 	/** The programs that are running on the machines themselves, in any step. */
 	private readonly underWay = new Set<ProgramFacts>();
-	/** Ports on which the program in a container listens, by the container's ID. */
-	private readonly ports = new Map<string, Set<number>>();
 	/** The content of each secret in base64, by the secret's ID. */
 	private readonly secrets = new Map<string, string>();
 	/** When Docker last started or stopped on each machine, in milliseconds. */
@@ -81,6 +80,7 @@ export class Evidence {
 		readonly isSimulated: () => boolean = () => true
 	) {
 		for (const machine of view.machines.values()) this.changes.set(machine.name, { isUp: isUp(machine), at: 0 });
+		const ports = listeningPorts(view);
 		const observer: Observer = {
 			started: (program) => {
 				const facts = programFacts(view, program);
@@ -100,14 +100,19 @@ export class Evidence {
 					if (parsed) applyParsedCommand(ended, parsed, program.cwd);
 					notifyFiles?.(code, parsed);
 					if (output !== undefined) saveOutput(ended, output);
+					if (parsed && program.env) saveEnvironment(ended, program.env);
 					this.ended.push({ program: ended, seq });
 					this.cachedPrograms = undefined;
 					if (this.ended.length > MAX_PROGRAMS) this.evictProgram();
 					onEnd();
 				};
 			},
+			shellError: (machine, text) => {
+				const command = view.commands.findLast((one) => one.machine === machine);
+				if (command && command.code === undefined) saveOutput(command, text);
+			},
 			listening: (container, port) => {
-				this.ports.set(container, (this.ports.get(container) ?? new Set()).add(port));
+				ports.set(container, (ports.get(container) ?? new Set()).add(port));
 				this.cachedCluster = undefined;
 				onEnd();
 			},
@@ -208,7 +213,7 @@ export class Evidence {
 	}
 
 	isListening(container: string, port: number): boolean {
-		return this.ports.get(container)?.has(port) === true;
+		return listeningPorts(this.view).get(container)?.has(port) === true;
 	}
 
 	/**

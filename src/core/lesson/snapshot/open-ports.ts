@@ -2,6 +2,12 @@ import type { ClusterView } from '../../view/cluster.ts';
 import type { MachineView } from '../../view/reducers/machines.ts';
 import type { Evidence } from './evidence.ts';
 
+const listeners = new WeakMap<ClusterView, Map<string, Set<number>>>();
+
+/** Returns the ports on which each container's program listens, by the container's ID. `Evidence` fills it in. */
+export const listeningPorts = (view: ClusterView): Map<string, Set<number>> =>
+	listeners.get(view) ?? listeners.set(view, new Map()).get(view)!;
+
 /**
  * Returns the published ports on which a machine serves requests, meaning that at least one backend container is
  * listening. `hostPorts` is the subset published in host mode.

@@ -1,11 +1,23 @@
-// The output of each program. It's kept out of `ProgramFacts`, because it isn't available on real machines.
+// The output and the variables of each program. They're kept out of `ProgramFacts`, because real machines don't report them.
+import type { CommandView } from '../../view/cluster.ts';
 import type { ProgramFacts } from './programs.ts';
 
-const outputs = new WeakMap<ProgramFacts, string>();
+const outputs = new WeakMap<ProgramFacts | CommandView, string>();
+const environments = new WeakMap<ProgramFacts, ReadonlyMap<string, string>>();
 
-export function saveOutput(program: ProgramFacts, output: string): void {
-	outputs.set(program, output);
+/** A command line's output is only its shell's latest error. The rest belongs to its programs. */
+export function saveOutput(source: ProgramFacts | CommandView, output: string): void {
+	outputs.set(source, output);
 }
+
+export const outputOf = (source: ProgramFacts | CommandView): string | undefined => outputs.get(source);
+
+export function saveEnvironment(program: ProgramFacts, variables: ReadonlyMap<string, string>): void {
+	environments.set(program, variables);
+}
+
+export const environmentOf = (program: ProgramFacts): ReadonlyMap<string, string> | undefined =>
+	environments.get(program);
 
 /**
  * Returns true if a line of the program's output contains the text, or if the output is unknown. In the text, `*` is a

@@ -262,7 +262,9 @@ export class Interpreter {
 
 	/** Prints an error on stderr with the shell's prefix, as in `bash: text`. */
 	*printError(text: string): Process<void> {
-		yield* this.write(2, `${this.prefix()}${text}\n`);
+		const line = this.prefix() + text;
+		this.machine.sim.observer?.shellError?.(this.machine.hostname, line);
+		yield* this.write(2, `${line}\n`);
 	}
 
 	prefix(): string {

@@ -10,7 +10,7 @@ import { processesOf } from './processes.ts';
 
 /** Runs a program in the calling process, and notifies the machine when it starts and exits. */
 export function* runProgram(program: Program, sys: ProgramSys): Process<number> {
-	const ended = sys.machine.started?.(sys.argv, sys.cwd);
+	const ended = sys.machine.started?.(sys.argv, sys.cwd, sys.env);
 	if (ended) sys.output = '';
 	let code = 130;
 	try {

@@ -1,11 +1,5 @@
-import type {
-	GoalFact,
-	ListSetting,
-	MachineState,
-	Need,
-	Repair,
-	ScalarSetting
-} from '../../../core/lesson/explain/goal-fact.ts';
+import type { ListSetting, ScalarSetting } from '../../../core/lesson/explain/facts/settings.ts';
+import type { GoalFact, MachineState, Need, Repair } from '../../../core/lesson/explain/goal-fact.ts';
 import type { Wording } from '../../../core/lesson/explain/observation.ts';
 import { code } from '../../../core/view/text/code.ts';
 import { list } from '../page/phrases.ts';
@@ -20,6 +14,9 @@ function needsCount(needs: Need | undefined): string {
 	if (needs.value === 0) return ', and should have none';
 	return `, and ${needs.bound === 'atMost' ? 'may have' : 'needs'} ${BOUNDS[needs.bound]}${NUMBERS[needs.value] ?? needs.value}`;
 }
+
+/** Ends a sentence about a value whose replacement is secret, so that it doesn't read like praise. */
+const UNWANTED = ", which isn't what this step needs";
 
 const needsToBe = (value: string | undefined): string => (value === undefined ? '' : `, and needs to be ${value}`);
 
@@ -36,6 +33,7 @@ const SETTINGS: Record<ScalarSetting, [name: string, unit?: string]> = {
 	image: ['image'],
 	mode: ['mode'],
 	hostname: ['hostname setting'],
+	stopSignal: ['stop signal'],
 	logDriver: ['log driver'],
 	healthcheck: ['health check'],
 	order: ['update order'],
@@ -86,16 +84,17 @@ const MACHINES: Record<MachineState, (name: string, plain: string) => string> = 
 	worker: (name) => `${name} is a worker.`,
 	manager: (name) => `${name} is a manager.`,
 	down: (name) => `The managers can't reach ${name}.`,
-	firewallOn: (name) => `The firewall of ${name} is on.`,
-	firewallOff: (name) => `The firewall of ${name} is off.`
+	firewallOn: (name) => `${name} denies incoming connections by default.`,
+	firewallOff: (name) =>
+		`${name} accepts incoming connections by default. Its firewall is off, or has \`allow\` as its default.`
 };
 
 const AVAILABILITIES = { active: 'active', pause: 'paused', drain: 'drained' };
 
 export const facts: Wording<GoalFact> = {
-	absent({ object, name }) {
+	absent({ object, name, inStack }) {
 		if (object === 'file') return `The file ${code(name)} doesn't exist.`;
-		return `There's no ${object} called ${code(name)}.`;
+		return `There's no ${object} called ${code(name)}${inStack ? `, only one called ${code(inStack)}` : ''}.`;
 	},
 	present: ({ object, name }) =>
 		object === 'node' ? `${code(name)} is still on the list of nodes.` : `The ${object} ${code(name)} still exists.`,
@@ -136,21 +135,21 @@ export const facts: Wording<GoalFact> = {
 		// A parallelism of zero means all tasks at once.
 		const state =
 			has || setting.endsWith('arallelism')
-				? `The ${name} of ${code(service)} is ${value(has)}${needsToBe(wanted)}.`
+				? `The ${name} of ${code(service)} is ${value(has)}${needsToBe(wanted) || UNWANTED}.`
 				: `${code(service)} has no ${name}${wanted ? `, and needs ${wanted}` : ''}.`;
 		return state + repairing(repair, service);
 	},
 	settings({ service, setting, has, repair }) {
 		const [does, doesNot, noun] = LISTS[setting];
 		const state = has.length > 0 ? `${does} ${items(setting, has)}` : `${doesNot} any ${noun}s`;
-		return `${code(service)} ${state}${repair ? ", which isn't what this step needs" : ''}.${repairing(repair, service)}`;
+		return `${code(service)} ${state}${repair || has.length > 0 ? UNWANTED : ''}.${repairing(repair, service)}`;
 	},
 	item({ service, setting, item, isThere, repair }) {
 		const [does, doesNot] = LISTS[setting];
 		return `${code(service)} ${isThere ? `still ${does}` : doesNot} ${items(setting, [item])}.${repairing(repair, service)}`;
 	},
 	variable: ({ service, name, has, needs, repair }) =>
-		`In ${code(service)}, ${code(name)} is ${has ? code(has) : 'empty'}${needsToBe(needs && code(needs))}.${repairing(repair, service)}`,
+		`In ${code(service)}, ${code(name)} is ${has ? code(has) : 'empty'}${needsToBe(needs && code(needs)) || UNWANTED}.${repairing(repair, service)}`,
 	target: ({ service, port, has, needs, repair }) =>
 		`Port ${port} leads to port ${has} in the containers of ${code(service)}${needs ? `, and needs to lead to ${needs}` : ''}.${repairing(repair, service)}`,
 	publishMode: ({ service, isHost }) =>
@@ -158,20 +157,22 @@ export const facts: Wording<GoalFact> = {
 	sharedNetwork: ({ services, isShared }) =>
 		`${list(services.map(code))} ${isShared ? 'still share' : "don't share"} a network.`,
 	unpublished: ({ port }) => `No service publishes port ${port}.`,
-	silentPort: ({ service, port, target, machine }) =>
-		machine
-			? `${code(service)} is running, but nothing answers on port ${port} of ${code(machine)}.`
-			: `${code(service)} is running, but nothing answers on port ${port} so far. It leads to port ${target} in the containers, so check that the app listens there.`,
+	silentPort: ({ service, port, target, machine, isStarting }) =>
+		isStarting
+			? `${code(service)} is running, but its app isn't listening on any port yet.`
+			: machine
+				? `${code(service)} is running, but nothing answers on port ${port} of ${code(machine)}.`
+				: `${code(service)} is running, but nothing answers on port ${port}. It leads to port ${target} in the containers, so check that the app listens there.`,
 	machine: ({ name, is }) => MACHINES[is](code(name), name),
 	availability: ({ node, has, needs }) =>
 		`${code(node)} is ${AVAILABILITIES[has]}${needsToBe(needs && AVAILABILITIES[needs])}.` +
 		(needs ? ` Run ${code(`docker node update --availability ${needs} ${node}`)}.` : ''),
 	label({ node, key, has, needs }) {
 		if (has === undefined) return `${code(node)} doesn't have the label ${code(needs ? `${key}=${needs}` : key)}.`;
-		return `${code(node)} has the label ${code(has ? `${key}=${has}` : key)}${needs ? `, and needs ${code(`${key}=${needs}`)}` : ''}.`;
+		return `${code(node)} has the label ${code(has ? `${key}=${has}` : key)}${needs ? `, and needs ${code(`${key}=${needs}`)}` : UNWANTED}.`;
 	},
 	labels: ({ node, has }) =>
-		`${code(node)} has ${has.length === 0 ? 'no labels' : `the label${has.length > 1 ? 's' : ''} ${list(has.map(code))}`}.`,
+		`${code(node)} has ${has.length === 0 ? 'no labels' : `the label${has.length > 1 ? 's' : ''} ${list(has.map(code))}${UNWANTED}`}.`,
 	firewall: ({ machine, ports, are }) =>
 		are === 'closed'
 			? `The firewall of ${code(machine)} closes ${list(ports)} to the other machines.`
@@ -197,7 +198,7 @@ export const facts: Wording<GoalFact> = {
 	key({ file, service, key, has, needs }) {
 		const owner = service ? `In ${code(file)}, ${code(service)}` : code(file);
 		if (!has) return `${owner} ${has === '' ? 'still has' : "doesn't have"} ${code(needs ? `${key}: ${needs}` : key)}.`;
-		return `${owner} has ${code(`${key}: ${has}`)}${needs ? `, and needs ${code(needs)}` : ''}.`;
+		return `${owner} has ${code(`${key}: ${has}`)}${needs ? `, and needs ${code(needs)}` : UNWANTED}.`;
 	},
 	noTraffic: ({ command }) =>
 		`There's no traffic. Generate some with ${command ? code(command) : '`visitors` and a port'}.`,
@@ -207,7 +208,6 @@ export const facts: Wording<GoalFact> = {
 		return {
 			unrun: `You haven't run ${name} yet.`,
 			different: `You've run ${name}, but not in the way that this goal needs. Check its arguments, and which machine you're on.`,
-			failed: `Your last ${name} failed. Read its error, and try again.`,
 			early: `You ran ${name} too early. Run it again now.`,
 			inconclusive: `You've run ${name}, but it didn't show what this goal is about. Check the command, and try again.`
 		}[is];
@@ -220,7 +220,6 @@ export const facts: Wording<GoalFact> = {
 			? `${request}, and got status ${status}.`
 			: `${request}, and ${code(task)} answered it.`;
 	},
-	untouched: () => "This goal depends on a setting that you haven't changed yet.",
 	waiting: ({ on, name }) =>
 		({
 			starting: `The tasks of ${code(name)} are still starting.`,

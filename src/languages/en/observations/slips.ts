@@ -1,5 +1,6 @@
 import type { Wording } from '../../../core/lesson/explain/observation.ts';
 import type { PortRepair, Slip } from '../../../core/lesson/explain/slip.ts';
+import { code, quotedError } from '../../../core/view/text/code.ts';
 
 const AFTER_IMAGE = 'after the image, so Docker passed it to the container. Options go before the image.';
 
@@ -10,9 +11,11 @@ function portRepair(repair: PortRepair, wanted: string): string {
 }
 
 export const slips: Wording<Slip> = {
+	failed: ({ program, code: status, error }) =>
+		`Your last ${program ? code(program) : 'command'} failed${error ? `: ${quotedError(error)}` : ` with exit code ${status}.`}`,
 	notManager: ({ program, machine, isWorker, manager }) =>
 		`\`${machine}\` ${isWorker ? 'is a worker' : "isn't in the swarm"}, and \`${program}\` only works on a manager. ` +
-		(manager ? `Switch to the \`${manager}\` terminal, and run it there.` : "Run it in a manager's terminal."),
+		`Switch to the \`${manager}\` terminal, and run it there.`,
 	wrongMachine: ({ program, machine, wanted }) =>
 		`You ran \`${program}\` on \`${machine}\`, but this step needs it on \`${wanted}\`. Switch to the \`${wanted}\` terminal, and run it there.`,
 	containerElsewhere: ({ program, machine, host }) =>
@@ -55,33 +58,13 @@ export const slips: Wording<Slip> = {
 		`You've put \`${option}\` ${AFTER_IMAGE} ${container ? `Remove the container with \`docker rm -f ${container}\`, and run it again.` : 'Move it there, and run the command again.'}`,
 	swappedPorts: ({ given, wanted, repair }) =>
 		`You've swapped the ports in \`${given}\`. The published port comes first, and the container's port second. ${portRepair(repair, wanted)}`,
-	invalidFile: ({ file }) =>
-		`\`${file}\` isn't valid YAML. Open it in the Files tab, and look for wrong indentation, a missing quote or a repeated key.`,
-	missingFile({ file, machine, foundOn, foundAt }) {
-		if (foundAt)
-			return `There's no \`${file}\` in the folder that you deployed from. Use \`${foundAt}\`, or go back there with \`cd\`.`;
-		if (foundOn)
-			return `\`${file}\` is on \`${foundOn}\`, not on \`${machine}\`. Switch to the \`${foundOn}\` terminal, and deploy it there.`;
-		return `There's no \`${file}\` on \`${machine}\`. Check the file's name and folder in the Files tab.`;
-	},
 	notDeployed: ({ file, command }) =>
 		`You've changed \`${file}\`, but you haven't deployed the change yet.${command ? ` Run \`${command}\`.` : ''}`,
-	deployFailed({ because }) {
-		if (because === 'noStack')
-			return "Your last deploy failed, because it didn't name the stack. Put the stack's name at the end of the command.";
-		if (because === 'noFile')
-			return "Your last deploy failed, because it didn't name a file. Put `-c` before the file's name.";
-		return 'Your last deploy failed. Read the error in the terminal, fix the command or the file, and deploy again.';
-	},
-	deployedInvalidFile: ({ file }) =>
-		`Your last deploy failed, because \`${file}\` wasn't valid YAML. Check the indentation and quotes near the line that the error names, and deploy again.`,
-	commandFailed: ({ program }) =>
-		`Your last \`${program}\` failed. The error in the terminal says why. Fix that, and run it again.`,
 	unreadEnv: ({ variable, hasFailed, command }) =>
 		`Unlike Compose, \`docker stack deploy\` doesn't read \`.env\`, so \`${variable}\` was empty${hasFailed ? ' and the deploy failed' : ''}. ` +
-		(command ? `Export the variables with \`${command}\`, and deploy again.` : 'It takes variables from your shell.'),
+		(command
+			? `Export the variables with \`${command}\`, and deploy again.`
+			: 'It only sees the variables that your shell has exported.'),
 	quotedEnv: ({ variable, file }) =>
-		`Unlike Compose, \`docker stack deploy\` keeps the quotes in an \`env_file\`, so they're now part of \`${variable}\`. Remove them in \`${file}\`, and deploy again.`,
-	dependsOnCondition: () =>
-		"Your last deploy failed, because `docker stack deploy` doesn't accept a `condition` in `depends_on`. Swarm starts all services at once anyway. Remove `depends_on`, and deploy again."
+		`Unlike Compose, \`docker stack deploy\` keeps the quotes in an \`env_file\`, so they're now part of \`${variable}\`. Remove them in \`${file}\`, and deploy again.`
 };

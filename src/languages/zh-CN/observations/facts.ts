@@ -1,15 +1,11 @@
-import type {
-	GoalFact,
-	ListSetting,
-	MachineState,
-	Need,
-	Repair,
-	ScalarSetting
-} from '../../../core/lesson/explain/goal-fact.ts';
+import type { ListSetting, ScalarSetting } from '../../../core/lesson/explain/facts/settings.ts';
+import type { GoalFact, MachineState, Need, Repair } from '../../../core/lesson/explain/goal-fact.ts';
 import type { Wording } from '../../../core/lesson/explain/observation.ts';
 import { code } from '../../../core/view/text/code.ts';
 
 const BOUNDS = { exactly: '', atLeast: '至少', atMost: '最多' };
+
+const UNWANTED = '，不符合这一步的要求';
 
 const list = (names: readonly string[]): string => names.join('、');
 
@@ -33,6 +29,7 @@ const SETTINGS: Record<ScalarSetting, [name: string, unit?: string]> = {
 	image: ['镜像'],
 	mode: ['模式'],
 	hostname: ['主机名'],
+	stopSignal: ['停止信号'],
 	logDriver: ['日志驱动'],
 	healthcheck: ['健康检查'],
 	order: ['更新顺序'],
@@ -80,15 +77,17 @@ const MACHINES: Record<MachineState, (name: string, plain: string) => string> = 
 	worker: (name) => `${name} 是工作节点。`,
 	manager: (name) => `${name} 是管理节点。`,
 	down: (name) => `管理节点联系不上 ${name}。`,
-	firewallOn: (name) => `${name} 的防火墙开着。`,
-	firewallOff: (name) => `${name} 的防火墙没有开启。`
+	firewallOn: (name) => `${name} 默认拒绝入站连接。`,
+	firewallOff: (name) => `${name} 默认接受入站连接：防火墙没有开启，或者默认策略是 \`allow\`。`
 };
 
 const OBJECTS = { service: '服务', network: '网络', secret: '机密', config: '配置', node: '节点', file: '文件' };
 
 export const facts: Wording<GoalFact> = {
-	absent: ({ object, name }) =>
-		object === 'file' ? `文件 ${code(name)} 不存在。` : `没有名为 ${code(name)} 的${OBJECTS[object]}。`,
+	absent: ({ object, name, inStack }) =>
+		object === 'file'
+			? `文件 ${code(name)} 不存在。`
+			: `没有名为 ${code(name)} 的${OBJECTS[object]}${inStack ? `，只有 ${code(inStack)}` : ''}。`,
 	present: ({ object, name }) =>
 		object === 'node' ? `${code(name)} 还在节点列表里。` : `${OBJECTS[object]} ${code(name)} 还没有删除。`,
 	container: ({ name, machine, isRunning }) =>
@@ -125,7 +124,9 @@ export const facts: Wording<GoalFact> = {
 		const [name, unit = ''] = SETTINGS[setting];
 		const value = (one: string | number): string => (typeof one === 'string' ? code(one) : `${one}${unit}`);
 		const wanted = !needs
-			? ''
+			? has
+				? UNWANTED
+				: ''
 			: needs.value === ''
 				? '，但不应该设置'
 				: `，应该${BOUNDS[needs.bound]}是 ${value(needs.value)}`;
@@ -135,31 +136,34 @@ export const facts: Wording<GoalFact> = {
 	settings({ service, setting, has, repair }) {
 		const [verb, noun] = LISTS[setting];
 		const state = has.length > 0 ? `${verb}了${items(setting, has)}` : `没有${verb}任何${noun}`;
-		return `${code(service)} ${state}${repair ? '，不符合这一步的要求' : ''}。${repairing(repair, service)}`;
+		return `${code(service)} ${state}${repair || has.length > 0 ? UNWANTED : ''}。${repairing(repair, service)}`;
 	},
 	item: ({ service, setting, item, isThere, repair }) =>
 		`${code(service)} ${isThere ? `仍然${LISTS[setting][0]}了` : `没有${LISTS[setting][0]}`}${items(setting, [item])}。${repairing(repair, service)}`,
 	variable: ({ service, name, has, needs, repair }) =>
-		`${code(service)} 的环境变量 ${code(name)} ${has ? `是 ${code(has)}` : '是空的'}${needs ? `，应该是 ${code(needs)}` : ''}。${repairing(repair, service)}`,
+		`${code(service)} 的环境变量 ${code(name)} ${has ? `是 ${code(has)}` : '是空的'}${needs ? `，应该是 ${code(needs)}` : UNWANTED}。${repairing(repair, service)}`,
 	target: ({ service, port, has, needs, repair }) =>
 		`${port} 端口转发到了 ${code(service)} 容器的 ${has} 端口${needs ? `，应该转发到 ${needs} 端口` : ''}。${repairing(repair, service)}`,
 	publishMode: ({ service, isHost }) => `${code(service)} 有端口是${isHost ? '以 host 模式' : '通过路由网格'}发布的。`,
 	sharedNetwork: ({ services: [one, other], isShared }) =>
 		`${code(one)} 和 ${code(other)} ${isShared ? '还在' : '不在'}同一个网络里。`,
 	unpublished: ({ port }) => `没有服务发布 ${port} 端口。`,
-	silentPort: ({ service, port, target, machine }) =>
-		machine
-			? `${code(service)} 在运行，但 ${code(machine)} 的 ${port} 端口没有响应。`
-			: `${code(service)} 在运行，但 ${port} 端口还没有响应。它转发到容器的 ${target} 端口，请确认应用监听的是这个端口。`,
+	silentPort: ({ service, port, target, machine, isStarting }) =>
+		isStarting
+			? `${code(service)} 在运行，但里面的应用还没有开始监听端口。`
+			: machine
+				? `${code(service)} 在运行，但 ${code(machine)} 的 ${port} 端口没有响应。`
+				: `${code(service)} 在运行，但 ${port} 端口没有响应。它转发到容器的 ${target} 端口，请确认应用监听的是这个端口。`,
 	machine: ({ name, is }) => MACHINES[is](code(name), name),
 	availability: ({ node, has, needs }) =>
 		`${code(node)} 的可用性是 ${code(has)}` +
 		(needs ? `，应该是 ${code(needs)}。执行 ${code(`docker node update --availability ${needs} ${node}`)}。` : '。'),
 	label({ node, key, has, needs }) {
 		if (has === undefined) return `${code(node)} 没有标签 ${code(needs ? `${key}=${needs}` : key)}。`;
-		return `${code(node)} 有标签 ${code(has ? `${key}=${has}` : key)}${needs ? `，应该是 ${code(`${key}=${needs}`)}` : ''}。`;
+		return `${code(node)} 有标签 ${code(has ? `${key}=${has}` : key)}${needs ? `，应该是 ${code(`${key}=${needs}`)}` : UNWANTED}。`;
 	},
-	labels: ({ node, has }) => `${code(node)} ${has.length === 0 ? '没有标签' : `的标签是 ${list(has.map(code))}`}。`,
+	labels: ({ node, has }) =>
+		`${code(node)} ${has.length === 0 ? '没有标签' : `的标签是 ${list(has.map(code))}${UNWANTED}`}。`,
 	firewall: ({ machine, ports, are }) =>
 		are === 'closed'
 			? `${code(machine)} 的防火墙不让其他机器访问 ${list(ports)}。`
@@ -186,7 +190,7 @@ export const facts: Wording<GoalFact> = {
 	key({ file, service, key, has, needs }) {
 		const owner = service ? `在 ${code(file)} 里，${code(service)} ` : `${code(file)} 里`;
 		if (!has) return `${owner}${has === '' ? '还有' : '没有'} ${code(needs ? `${key}: ${needs}` : key)}。`;
-		return `${owner}写的是 ${code(`${key}: ${has}`)}${needs ? `，应该是 ${code(needs)}` : ''}。`;
+		return `${owner}写的是 ${code(`${key}: ${has}`)}${needs ? `，应该是 ${code(needs)}` : UNWANTED}。`;
 	},
 	noTraffic: ({ command }) => `现在没有访客。用 ${command ? `${code(command)} ` : '`visitors` 加端口号'}生成一些访问。`,
 	visitorsFailing: () => '访客最近的请求中有失败的。',
@@ -195,7 +199,6 @@ export const facts: Wording<GoalFact> = {
 		return {
 			unrun: `你还没有执行 ${name}。`,
 			different: `你执行了 ${name}，但和这个目标要求的不一样。检查一下参数，以及是在哪台机器上执行的。`,
-			failed: `上一次 ${name} 失败了。看一下报错，再试一次。`,
 			early: `${name} 执行得太早了，现在再执行一次。`,
 			inconclusive: `你执行了 ${name}，但输出里没有需要的结果。检查一下命令，再试一次。`
 		}[is];
@@ -206,7 +209,6 @@ export const facts: Wording<GoalFact> = {
 		if (status === 0) return `${request}，没有收到响应。`;
 		return status >= 400 || !task ? `${request}，状态码是 ${status}。` : `${request}，由 ${code(task)} 响应。`;
 	},
-	untouched: () => '还有一项相关的设置没有改。',
 	waiting: ({ on, name }) =>
 		({
 			starting: `${code(name)} 的任务还在启动。`,

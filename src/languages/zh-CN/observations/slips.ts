@@ -1,5 +1,6 @@
 import type { Wording } from '../../../core/lesson/explain/observation.ts';
 import type { PortRepair, Slip } from '../../../core/lesson/explain/slip.ts';
+import { code, quotedError } from '../../../core/view/text/code.ts';
 
 const AFTER_IMAGE = '写在了镜像名后面，Docker 把它当成了传给容器的参数。选项要写在镜像名前面。';
 const OBJECTS = { service: '服务', network: '网络', secret: ' secret', config: ' config' };
@@ -12,8 +13,10 @@ function portRepair(repair: PortRepair, wanted: string): string {
 }
 
 export const slips: Wording<Slip> = {
+	failed: ({ program, code: status, error }) =>
+		`上一条${program ? ` ${code(program)} ` : '命令'}失败了${error ? `：${quotedError(error)}` : `，退出码是 ${status}。`}`,
 	notManager: ({ program, machine, isWorker, manager }) =>
-		`\`${machine}\` ${isWorker ? '是工作节点' : '不在集群里'}，而 \`${program}\` 只能在管理节点上执行。切换到${manager ? ` \`${manager}\` ` : '管理节点'}的终端再试一次。`,
+		`\`${machine}\` ${isWorker ? '是工作节点' : '不在集群里'}，而 \`${program}\` 只能在管理节点上执行。切换到 \`${manager}\` 的终端再试一次。`,
 	wrongMachine: ({ program, machine, wanted }) =>
 		`你在 \`${machine}\` 上执行了 \`${program}\`，但这一步要在 \`${wanted}\` 上执行。切换到 \`${wanted}\` 的终端再试一次。`,
 	containerElsewhere: ({ program, machine, host }) =>
@@ -51,28 +54,10 @@ export const slips: Wording<Slip> = {
 		`你把 \`${option}\` ${AFTER_IMAGE}${container ? `用 \`docker rm -f ${container}\` 删掉容器，再重新执行。` : '调整顺序后再执行一次。'}`,
 	swappedPorts: ({ given, wanted, repair }) =>
 		`\`${given}\` 的两个端口写反了：发布的端口在前，容器的端口在后。${portRepair(repair, wanted)}`,
-	invalidFile: ({ file }) =>
-		`\`${file}\` 不是合法的 YAML。在“文件”标签页里打开它，检查缩进、引号，以及有没有重复的键。`,
-	missingFile({ file, machine, foundOn, foundAt }) {
-		if (foundAt) return `你部署时所在的目录里没有 \`${file}\`。改用 \`${foundAt}\`，或者先用 \`cd\` 回到主目录。`;
-		if (foundOn)
-			return `\`${file}\` 在 \`${foundOn}\` 上，不在 \`${machine}\` 上。切换到 \`${foundOn}\` 的终端再部署。`;
-		return `\`${machine}\` 上没有 \`${file}\`。在“文件”标签页里核对文件名和目录。`;
-	},
 	notDeployed: ({ file, command }) => `\`${file}\` 已经改了，但还没有部署。${command ? `执行 \`${command}\`。` : ''}`,
-	deployFailed({ because }) {
-		if (because === 'noStack') return '上一次部署失败了，因为命令里没有 stack 的名字。把名字写在命令末尾。';
-		if (because === 'noFile') return '上一次部署失败了，因为命令没有指定文件。文件名前面要加 `-c`。';
-		return '上一次部署失败了。根据终端里的报错修改命令或文件，再重新部署。';
-	},
-	deployedInvalidFile: ({ file }) =>
-		`上一次部署失败了，因为当时 \`${file}\` 不是合法的 YAML。检查报错所指那一行附近的缩进和引号，再重新部署。`,
-	commandFailed: ({ program }) => `上一条 \`${program}\` 失败了。终端里的报错说明了原因，解决之后再执行一次。`,
 	unreadEnv: ({ variable, hasFailed, command }) =>
 		`和 Compose 不同，\`docker stack deploy\` 不读取 \`.env\`，所以 \`${variable}\` 是空的${hasFailed ? '，部署也因此失败' : ''}。` +
-		(command ? `先用 \`${command}\` 导出变量，再重新部署。` : '它只从 shell 里读取变量。'),
+		(command ? `先用 \`${command}\` 导出变量，再重新部署。` : '它只认 shell 里已经导出的变量。'),
 	quotedEnv: ({ variable, file }) =>
-		`和 Compose 不同，\`docker stack deploy\` 会保留 \`env_file\` 里的引号，所以引号成了 \`${variable}\` 的值的一部分。去掉 \`${file}\` 里的引号，再重新部署。`,
-	dependsOnCondition: () =>
-		'上一次部署失败了，因为 `docker stack deploy` 不接受 `depends_on` 里的 `condition`。Swarm 本来就会同时启动所有服务。删掉 `depends_on`，再重新部署。'
+		`和 Compose 不同，\`docker stack deploy\` 会保留 \`env_file\` 里的引号，所以引号成了 \`${variable}\` 的值的一部分。去掉 \`${file}\` 里的引号，再重新部署。`
 };

@@ -2,7 +2,7 @@
 import type { GoalAttempt } from '../attempt.ts';
 import type { Want } from '../false-parts.ts';
 import type { GoalFact } from '../goal-fact.ts';
-import { isChanged, mayTellResult, needing, textFor, UNTOUCHED, valueAt } from './wants.ts';
+import { isChanged, mayTellResult, needing, textFor, valueAt } from './wants.ts';
 
 /** Explains a false test of a field of `files[NAME]`. */
 export function fileFact(
@@ -16,7 +16,7 @@ export function fileFact(
 	if (field === 'deployed') return facts.deployed ? undefined : { kind: 'file', file, is: 'undeployed' };
 	const fact = field === 'data' ? keyFact(attempt, file, keys, want) : textFact(attempt, file, want);
 	if (fact || isChanged(attempt, ['files', file, 'text'])) return fact;
-	return mayTellResult(attempt) ? { kind: 'file', file, is: 'unchanged' } : UNTOUCHED;
+	return mayTellResult(attempt) ? { kind: 'file', file, is: 'unchanged' } : undefined;
 }
 
 function textFact({ secrecy }: GoalAttempt, file: string, want: Want | undefined): GoalFact | undefined {

@@ -5,7 +5,11 @@ import { matchesProgram } from '../../expressions/program-pattern.ts';
 import { snapshotFor } from '../../expressions/evaluate.ts';
 import { dockerCommand } from '../../snapshot/programs.ts';
 import type { GoalAttempt } from '../attempt.ts';
+import { cardsOf } from '../cards.ts';
 import type { GoalFact } from '../goal-fact.ts';
+import { changedAt } from './wants.ts';
+
+export const PROGRAM_FUNCTIONS = ['ran', 'printed', 'runs', 'successes'];
 
 /** Returns a pattern's program, such as `docker service ps`, and a command that matches it as far as that can be written. */
 function readPattern(pattern: string): { program: string; command: string } {
@@ -18,7 +22,7 @@ function readPattern(pattern: string): { program: string; command: string } {
 	return { program: words.slice(0, length).join(' '), command: plain.filter((word) => !/^!|\*/.test(word)).join(' ') };
 }
 
-/** Explains a false `ran`, `printed`, `runs` or `successes`. */
+/** Explains a false call of one of the `PROGRAM_FUNCTIONS`. */
 export function programFact(attempt: GoalAttempt, name: string, args: unknown[]): GoalFact | undefined {
 	const { now, before, check, step } = attempt;
 	const patterns = [args[0]].flat().filter((one) => typeof one === 'string');
@@ -27,14 +31,16 @@ export function programFact(attempt: GoalAttempt, name: string, args: unknown[])
 	if (last) {
 		const since = Number(args[name === 'printed' ? 2 : 1] ?? 0);
 		const isCounted = last.started >= since && snapshotFor(check, now, before).programs.includes(last);
-		const hasFailed = last.code !== 0 && (name === 'ran' || name === 'successes');
-		return { kind: 'program', command: last.name, is: hasFailed ? 'failed' : isCounted ? 'inconclusive' : 'early' };
+		// A run that has failed was quoted while it was the latest attempt.
+		if (last.code !== 0 && (name === 'ran' || name === 'successes')) return undefined;
+		return { kind: 'program', command: last.name, is: isCounted ? 'inconclusive' : 'early' };
 	}
 	const read = patterns.map(readPattern);
+	const from = Math.max(attempt.since, changedAt(attempt));
 	const similar = programs.findLast(
-		(one) => one.started >= attempt.since && read.some(({ program }) => matchesProgram(one, program))
+		(one) => one.started >= from && read.some(({ program }) => matchesProgram(one, program))
 	);
-	const cards = step.blocks.flatMap((block) => (block.type === 'command' && !block.turn ? block.command.text : []));
+	const cards = cardsOf(step).flatMap(({ isOnPage, line }) => (isOnPage ? line : []));
 	// Another card may use the same program.
 	const isOfCard = attempt.view.commands.some(({ at, line }) => at / 1000 === similar?.started && cards.includes(line));
 	if (similar && !isOfCard) return { kind: 'program', command: similar.name, is: 'different' };
@@ -45,12 +51,16 @@ export function programFact(attempt: GoalAttempt, name: string, args: unknown[])
 	return shown?.command && !isAmbiguous ? { kind: 'program', command: shown.command, is: 'unrun' } : undefined;
 }
 
-/** Describes the learner's last request. */
-export function requestFact({ now, since }: GoalAttempt): GoalFact | undefined {
-	const last = now.requests.at(-1);
+/** Describes the learner's last request, unless they've changed the cluster since, or sent one that reached no machine. */
+export function requestFact(attempt: GoalAttempt): GoalFact | undefined {
+	const last = attempt.now.requests.at(-1);
 	if (!last) return { kind: 'noRequest' };
 	const { via, port, ok, status, task, time } = last;
-	return time < since ? undefined : { kind: 'request', via, port, status: ok ? status || 200 : 0, task };
+	const { t = 0, ms = 0 } =
+		attempt.view.journeys.recent.findLast(({ by }) => by === 'browser' || by === 'command') ?? {};
+	return time < Math.max(attempt.since, changedAt(attempt), (t - ms) / 1000)
+		? undefined
+		: { kind: 'request', via, port, status: ok ? status || 200 : 0, task };
 }
 
 /** Explains a goal that wants visitors to be served, at one site or at all of them. */

@@ -1,8 +1,9 @@
 // Facts about machines, nodes and the swarm as a whole.
+import type { Snapshot } from '../../snapshot/snapshot.ts';
 import type { GoalAttempt } from '../attempt.ts';
 import type { Want } from '../false-parts.ts';
 import type { Availability, GoalFact, MachineState } from '../goal-fact.ts';
-import { countFor, isChanged, isMet, mayTellResult, needing, textFor, UNTOUCHED } from './wants.ts';
+import { countFor, isChanged, isMet, mayTellResult, needing, textFor, valueAt } from './wants.ts';
 
 const ENTRIES = ['docker swarm init', 'docker swarm join'];
 
@@ -75,10 +76,12 @@ function roleFact(attempt: GoalAttempt, name: string, role: 'manager' | 'worker'
 }
 
 /** In a challenge, a state that the learner hasn't touched may be the cause that they're looking for. */
-const ifKnown = (attempt: GoalAttempt, path: string[], fact: GoalFact): GoalFact =>
-	mayTellResult(attempt) || isChanged(attempt, path) ? fact : UNTOUCHED;
+const ifKnown = (attempt: GoalAttempt, path: string[], fact: GoalFact): GoalFact | undefined =>
+	mayTellResult(attempt) || isChanged(attempt, path) ? fact : undefined;
 
-function containerFact({ view, now }: GoalAttempt, machine: string, name: string, isRunning: boolean): GoalFact {
+function containerFact({ view, now }: GoalAttempt, machine: string, want?: Want): GoalFact | undefined {
+	if (want?.op !== 'has' && want?.op !== 'lacks') return undefined;
+	const [name, isRunning] = [String(want.value), want.op === 'lacks'];
 	const containers = [...view.machines.get(machine)!.containers.values()];
 	const isOfTask = containers.some((one) => one.taskId !== '' && one.name.startsWith(name));
 	const isStopping = isRunning && isOfTask && !now.tasks.some((task) => task.running && name.startsWith(task.name));
@@ -87,118 +90,144 @@ function containerFact({ view, now }: GoalAttempt, machine: string, name: string
 		: { kind: 'container', name, machine, isRunning };
 }
 
-/** Explains a false test of a field of `machines.NAME`. */
-export function machineFieldFact(
-	attempt: GoalAttempt,
-	[name = '', field]: string[],
+function firewallFact(
+	{ now, before, secrecy }: GoalAttempt,
+	machine: string,
+	are: 'closed' | 'exposed',
 	want?: Want
 ): GoalFact | undefined {
-	const machine = attempt.now.machines[name];
-	if (!machine) return undefined;
-	const path = ['machines', name, field!];
-	const isWanted = want?.op === '==' && want.value === true;
-	switch (field) {
-		case 'up':
-		case 'installed':
-			return isWanted ? outage(attempt, name) : field === 'up' ? is(name, 'on') : undefined;
-		case 'powered':
-			return isWanted ? outage(attempt, name) : is(name, machine.up ? 'on' : 'poweredWithoutDocker');
-		case 'manager':
-			return roleFact(attempt, name, isWanted ? 'manager' : 'worker');
-		case 'swarm':
-			// Whether a machine is ready doesn't matter if it's meant to leave.
-			if (textFor(want) === 'inactive' && machine.up && machine.swarm === 'active') return is(name, 'inside');
-			return machineFact(attempt, name) ?? (textFor(want) === 'inactive' ? is(name, 'inside') : undefined);
-		case 'running':
-			if (want?.op !== 'has' && want?.op !== 'lacks') return undefined;
-			return containerFact(attempt, name, String(want.value), want.op === 'lacks');
-		case 'firewall':
-			return ifKnown(attempt, path, is(name, machine.firewall ? 'firewallOn' : 'firewallOff'));
-		case 'closed':
-		case 'exposed': {
-			const ports = want?.op === 'lacks' ? [String(want.value)] : machine[field];
-			if (ports.length === 0 || want?.op === 'has') return undefined;
-			// Which port matters is the puzzle itself, so only a step that shows its rules may name it.
-			const isOwnDoing = ports.every((port) => !attempt.before.machines[name]?.[field].includes(port));
-			const mayName = attempt.secrecy === 'shown' || (isOwnDoing && attempt.before.machines[name]?.firewall);
-			return mayName ? { kind: 'firewall', machine: name, ports, are: field } : undefined;
-		}
-		default:
-			return undefined;
-	}
+	const ports = want?.op === 'lacks' ? [String(want.value)] : now.machines[machine]![are];
+	// Which port matters is the puzzle itself, so only a step that shows its rules may name it.
+	const old = before.machines[machine];
+	const mayName = secrecy === 'shown' || (old?.firewall && ports.every((port) => !old[are].includes(port)));
+	return mayName && ports.length > 0 && want?.op !== 'has' ? { kind: 'firewall', machine, ports, are } : undefined;
 }
 
-/** Explains a false test of a field of `nodes.NAME`. */
-export function nodeFact(attempt: GoalAttempt, [name = '', field, key]: string[], want?: Want): GoalFact | undefined {
-	const { nodes, swarm, machines } = attempt.now;
-	const node = nodes[name];
-	if (!node) return machineFact(attempt, name) ?? { kind: 'absent', object: 'node', name };
-	const path = ['nodes', name, field!];
-	const mayTell = attempt.secrecy === 'shown';
-	switch (field) {
-		case 'role':
-			return ifKnown(attempt, path, is(name, node.role === 'manager' ? 'manager' : 'worker'));
-		case 'availability': {
-			const needs = needing(mayTell, textFor(want) as Availability | undefined);
+type Explain = (attempt: GoalAttempt, name: string, want: Want | undefined, key?: string) => GoalFact | undefined;
+/** Has a row for each field but the wordless ones, so that the compiler reports a new field. */
+type Table<Owner, Wordless extends keyof Owner> = Readonly<Record<Exclude<keyof Owner, Wordless>, Explain>>;
+type Machine = Snapshot['machines'][string];
+
+const isWanted = (want: Want | undefined): boolean => textFor(want) === 'true';
+
+/** `goal-facts.ts` explains `ports`. */
+const MACHINES: Table<
+	Machine,
+	| 'since'
+	| 'node'
+	| 'containers'
+	| 'programs'
+	| 'ports'
+	| 'hostPorts'
+	| 'images'
+	| 'blocked'
+	| 'logDriver'
+	| 'era'
+	| 'volumes'
+> = {
+	up: (attempt, name, want) => (isWanted(want) ? outage(attempt, name) : is(name, 'on')),
+	installed: (attempt, name, want) => (isWanted(want) ? outage(attempt, name) : undefined),
+	powered: (attempt, name, want) =>
+		isWanted(want) ? outage(attempt, name) : is(name, attempt.now.machines[name]!.up ? 'on' : 'poweredWithoutDocker'),
+	manager: (attempt, name, want) => roleFact(attempt, name, isWanted(want) ? 'manager' : 'worker'),
+	// Whether a machine is ready doesn't matter if it's meant to leave.
+	swarm: (attempt, name, want) =>
+		textFor(want) === 'inactive' ? (outage(attempt, name) ?? is(name, 'inside')) : machineFact(attempt, name),
+	running: containerFact,
+	firewall: (attempt, name) =>
+		ifKnown(
+			attempt,
+			['machines', name, 'firewall'],
+			is(name, attempt.now.machines[name]!.firewall ? 'firewallOn' : 'firewallOff')
+		),
+	closed: (attempt, name, want) => firewallFact(attempt, name, 'closed', want),
+	exposed: (attempt, name, want) => firewallFact(attempt, name, 'exposed', want)
+};
+
+const NODES: Table<Snapshot['nodes'][string], 'id' | 'since' | 'leader' | 'address'> = {
+	role: (attempt, name) =>
+		ifKnown(attempt, ['nodes', name, 'role'], is(name, attempt.now.nodes[name]!.role as MachineState)),
+	availability(attempt, node, want) {
+		const has = attempt.now.nodes[node]!.availability as Availability;
+		const needs = needing(attempt.secrecy === 'shown', textFor(want) as Availability | undefined);
+		return ifKnown(attempt, ['nodes', node, 'availability'], { kind: 'availability', node, has, ...needs });
+	},
+	state(attempt, name) {
+		const { nodes, swarm, machines } = attempt.now;
+		if (nodes[name]!.state !== 'ready') return machineFact(attempt, name);
+		if (machines[name]?.up && machines[name].swarm === 'active' && !swarm.split) return is(name, 'on');
+		return swarm.quorum || swarm.split ? { kind: 'waiting', on: 'noticing', name } : leaderFact(attempt);
+	},
+	labels(attempt, node, want, named) {
+		const [{ labels }, path, mayTell] = [
+			attempt.now.nodes[node]!,
+			['nodes', node, 'labels'],
+			attempt.secrecy === 'shown'
+		];
+		const key = named ?? (want?.op === 'has' || want?.op === 'lacks' ? String(want.value) : undefined);
+		if (key === undefined) return undefined;
+		const has = Object.hasOwn(labels, key) ? { has: labels[key]! } : undefined;
+		if (has ?? mayTell)
 			return ifKnown(attempt, path, {
-				kind: 'availability',
-				node: name,
-				has: node.availability as Availability,
-				...needs
+				kind: 'label',
+				node,
+				key,
+				...has,
+				...needing(mayTell && !!named, textFor(want))
 			});
-		}
-		case 'state':
-			if (node.state !== 'ready') return machineFact(attempt, name);
-			if (machines[name]?.up && machines[name].swarm === 'active' && !swarm.split) return is(name, 'on');
-			return swarm.quorum || swarm.split ? { kind: 'waiting', on: 'noticing', name } : leaderFact(attempt);
-		case 'labels': {
-			const label = key ?? (want?.op === 'has' || want?.op === 'lacks' ? String(want.value) : undefined);
-			if (label === undefined) return undefined;
-			const has = Object.hasOwn(node.labels, label) ? { has: node.labels[label]! } : undefined;
-			if (!has && !mayTell)
-				return isChanged(attempt, path) ? { kind: 'labels', node: name, has: labelsOf(node) } : UNTOUCHED;
-			const needs = needing(mayTell && key !== undefined, textFor(want));
-			return ifKnown(attempt, path, { kind: 'label', node: name, key: label, ...has, ...needs });
-		}
-		default:
-			return undefined;
+		const all = Object.entries(labels).map(([name, value]) => (value ? `${name}=${value}` : name));
+		return isChanged(attempt, path) ? { kind: 'labels', node, has: all } : undefined;
 	}
+};
+
+const membersFact = (attempt: GoalAttempt, of: 'managers' | 'nodes', want: Want | undefined): GoalFact =>
+	of === 'managers' && want && isMet(managersIn(attempt).length, want)
+		? unready(attempt, managersIn(attempt))
+		: { kind: 'members', of, has: attempt.now.swarm[of], ...needing(mayTellResult(attempt), countFor(want)) };
+
+function leadingFact(attempt: GoalAttempt, field: string, want: Want | undefined): GoalFact {
+	const { swarm, machines } = attempt.now;
+	if (!swarm.quorum) return leaderFact(attempt);
+	const isCutOff = machines[swarm.leader]?.up === false || swarm.split;
+	if (isCutOff && want?.op !== '==') return { kind: 'waiting', on: 'election', name: '' };
+	return {
+		kind: 'leader',
+		has: swarm.leader,
+		...needing(mayTellResult(attempt) && field === 'leader', textFor(want) || undefined)
+	};
 }
 
-const labelsOf = ({ labels }: { labels: Record<string, string> }): string[] =>
-	Object.entries(labels).map(([key, value]) => (value ? `${key}=${value}` : key));
+/** The rows get the field's name in place of a machine's. */
+const SWARM: Table<
+	Snapshot['swarm'],
+	'id' | 'active' | 'term' | `${'worker' | 'manager'}Token` | 'unlockKey' | 'secretTexts'
+> = {
+	managers: (attempt, _, want) => membersFact(attempt, 'managers', want),
+	nodes: (attempt, _, want) => membersFact(attempt, 'nodes', want),
+	reachable(attempt, _, want) {
+		const { reachable, managers } = attempt.now.swarm;
+		return reachable < managers && want && isMet(managers, want) ? unready(attempt, managersIn(attempt)) : undefined;
+	},
+	leader: leadingFact,
+	quorum: leadingFact,
+	split: ({ now }) => ({ kind: 'swarm', is: now.swarm.split ? 'split' : 'whole' }),
+	autolock: (attempt) =>
+		ifKnown(attempt, ['swarm', 'autolock'], {
+			kind: 'swarm',
+			is: attempt.now.swarm.autolock ? 'autolocked' : 'unlocked'
+		})
+};
 
-/** Explains a false test of a field of `swarm`. */
-export function swarmFact(attempt: GoalAttempt, [field]: string[], want?: Want): GoalFact | undefined {
-	const { swarm } = attempt.now;
-	const mayTell = mayTellResult(attempt);
-	if (!swarm.active && swarm.managers === 0) return { kind: 'swarm', is: 'missing' };
-	switch (field) {
-		case 'managers':
-		case 'nodes':
-			if (field === 'managers' && want && isMet(managersIn(attempt).length, want))
-				return unready(attempt, managersIn(attempt));
-			return { kind: 'members', of: field, has: swarm[field], ...needing(mayTell, countFor(want)) };
-		case 'reachable':
-			return swarm.reachable < swarm.managers && want && isMet(swarm.managers, want)
-				? unready(attempt, managersIn(attempt))
-				: undefined;
-		case 'leader':
-		case 'quorum': {
-			if (!swarm.quorum) return leaderFact(attempt);
-			const isCutOff = attempt.now.machines[swarm.leader]?.up === false || swarm.split;
-			if (isCutOff && want?.op !== '==') return { kind: 'waiting', on: 'election', name: '' };
-			return {
-				kind: 'leader',
-				has: swarm.leader,
-				...needing(mayTell, (field === 'leader' && textFor(want)) || undefined)
-			};
-		}
-		case 'split':
-			return { kind: 'swarm', is: swarm.split ? 'split' : 'whole' };
-		case 'autolock':
-			return ifKnown(attempt, ['swarm', field], { kind: 'swarm', is: swarm.autolock ? 'autolocked' : 'unlocked' });
-		default:
-			return undefined;
-	}
+/** Explains a false test of a field of `machines.NAME`, `nodes.NAME` or `swarm`. */
+export function clusterFact(
+	attempt: GoalAttempt,
+	[root, name = '', field = '', key]: string[],
+	want?: Want
+): GoalFact | undefined {
+	const { machines, nodes, swarm } = attempt.now;
+	if (root === 'swarm' && !swarm.active && swarm.managers === 0) return { kind: 'swarm', is: 'missing' };
+	if (root === 'nodes' && !nodes[name]) return machineFact(attempt, name) ?? { kind: 'absent', object: 'node', name };
+	if (root === 'machines' && !machines[name]) return undefined;
+	const row = root === 'swarm' ? valueAt(SWARM, [name]) : valueAt(root === 'nodes' ? NODES : MACHINES, [field]);
+	return (row as Explain | undefined)?.(attempt, name, want, key);
 }

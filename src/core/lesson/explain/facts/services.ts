@@ -1,11 +1,12 @@
 // Facts about what services are doing: their replicas, tasks, updates and ports.
+import { listeningPorts } from '../../snapshot/open-ports.ts';
 import type { ServiceFacts } from '../../snapshot/snapshot.ts';
 import type { GoalAttempt } from '../attempt.ts';
 import type { Want } from '../false-parts.ts';
-import type { GoalFact } from '../goal-fact.ts';
+import type { GoalFact, ObjectKind } from '../goal-fact.ts';
 import { leaderFact, machineFact } from './machines.ts';
-import { repairOf, settingFact } from './settings.ts';
-import { countFor, isMet, mayTellResult, needing, textFor, valueAt } from './wants.ts';
+import { repairOf, settingFact, type ListSetting, type ScalarSetting } from './settings.ts';
+import { changedAt, countFor, isMet, mayTellResult, needing, textFor, valueAt } from './wants.ts';
 
 export const serviceIn = ({ now }: GoalAttempt, name: string): ServiceFacts | undefined =>
 	valueAt(now.services, [name]) as ServiceFacts | undefined;
@@ -13,13 +14,20 @@ export const serviceIn = ({ now }: GoalAttempt, name: string): ServiceFacts | un
 /** Matches the error of a task whose image can't be pulled, in all versions of Docker. */
 const NO_IMAGE = /No such image|failed to resolve reference|pull access denied/;
 
-const absent = (name: string): GoalFact => ({ kind: 'absent', object: 'service', name });
+export function absent({ now, before }: GoalAttempt, object: ObjectKind, name: string): GoalFact {
+	const [all, old] = [now, before].map((snapshot) => {
+		const objects = snapshot[`${object}s`];
+		return Array.isArray(objects) ? objects : Object.keys(objects);
+	});
+	const inStack = all!.find((one) => one.endsWith(`_${name}`) && !old!.includes(one));
+	return { kind: 'absent', object, name, ...(inStack && { inStack }) };
+}
 
 /** Says why a service hasn't settled. Returns undefined if all its replicas are running with its present settings. */
 export function unsettled(attempt: GoalAttempt, name: string): GoalFact | undefined {
-	const { now, view } = attempt;
+	const { now } = attempt;
 	const service = serviceIn(attempt, name);
-	if (!service) return absent(name);
+	if (!service) return absent(attempt, 'service', name);
 	const { update, running, desired, outdated, mode } = service;
 	if (update.endsWith('paused')) return { kind: 'update', service: name, is: 'paused' };
 	const isUpdating = update === 'updating' || update === 'rollback_started' || outdated > 0;
@@ -30,8 +38,7 @@ export function unsettled(attempt: GoalAttempt, name: string): GoalFact | undefi
 	const trouble = (are: (GoalFact & { kind: 'tasks' })['are']): GoalFact => ({ kind: 'tasks', service: name, are });
 	if (live.some(({ state, error }) => state === 'pending' && error !== '')) return trouble('unplaced');
 	// The learner's last change may have been the repair, so older tasks say nothing about it.
-	const changedAt = (view.commands.findLast(({ hasWritten }) => hasWritten)?.at ?? 0) / 1000;
-	const recent = tasks.filter(({ created }) => created >= changedAt);
+	const recent = tasks.filter(({ created }) => created >= changedAt(attempt));
 	const rejected = recent.findLast(({ state }) => state === 'rejected');
 	if (rejected) {
 		const lacksImage = attempt.secrecy === 'shown' && NO_IMAGE.test(rejected.error);
@@ -86,38 +93,35 @@ export function portFact(attempt: GoalAttempt, port: number, machine?: string): 
 	if (services[name]!.desired === 0) return { kind: 'replicas', service: name, has: 0 };
 	const silent = Object.keys(nodes).filter((node) => !machines[node]?.ports.includes(port));
 	const where = silent.length < Object.keys(nodes).length ? (machine ?? silent[0]) : undefined;
-	return (
-		unsettled(attempt, name) ??
-		(where === undefined ? undefined : machineFact(attempt, where)) ?? {
-			kind: 'silentPort',
-			service: name,
-			port,
-			target: services[name]!.targets[port]!,
-			...(where && { machine: where })
-		}
-	);
+	const trouble = unsettled(attempt, name) ?? (where === undefined ? undefined : machineFact(attempt, where));
+	// An app that listens on no port at all hasn't shown yet that this one is wrong.
+	const isStarting = attempt.now.tasks.some(({ id, service, running }) => {
+		const container = attempt.view.bestStore()?.tasks.get(id)?.containerId ?? '';
+		return service === name && running && !listeningPorts(attempt.view).has(container);
+	});
+	const target = services[name]!.targets[port]!;
+	return trouble ?? { kind: 'silentPort', service: name, port, target, isStarting, ...(where && { machine: where }) };
 }
 
+type Explain = (attempt: GoalAttempt, name: string, want: Want | undefined, key?: string) => GoalFact | undefined;
+type Setting = ScalarSetting | ListSetting | 'reserved' | 'limit' | 'publish' | 'targets';
+type Wordless = 'id' | 'digest' | 'args' | 'labels' | 'logOptions' | 'fewest' | 'mostDown' | 'failed';
+
+/** A service's fields that aren't in the tables of `settings.ts`. The compiler reports one that has no row anywhere. */
+const FIELDS: Readonly<Record<Exclude<keyof ServiceFacts, Setting | Wordless>, Explain>> = {
+	desired: replicasFact,
+	// A goal that's content with fewer containers may be about a crash rather than about scaling.
+	running: (attempt, name, want) => (want?.op.startsWith('<') ? undefined : replicasFact(attempt, name, want)),
+	on: (attempt, name, want, node) => (node ? placementFact(attempt, name, node, want) : unsettled(attempt, name)),
+	outdated: unsettled,
+	pending: unsettled,
+	update: (attempt, name, want) => (textFor(want) === 'completed' ? updateFact : unsettled)(attempt, name),
+	stack: (_, name, want) => (want?.op === '!=' && want.value ? { kind: 'present', object: 'service', name } : undefined)
+};
+
 /** Explains a false test of `services.NAME`, or of one of its fields. */
-export function serviceFact(attempt: GoalAttempt, [name, ...keys]: string[], want?: Want): GoalFact | undefined {
-	const service = serviceIn(attempt, name!);
-	if (!service) return absent(name!);
-	switch (keys[0]) {
-		case 'desired':
-			return replicasFact(attempt, name!, want);
-		case 'running':
-			// A goal that's content with fewer containers may be about a crash rather than about scaling.
-			return want?.op === '<' || want?.op === '<=' ? undefined : replicasFact(attempt, name!, want);
-		case 'on':
-			return keys[1] === undefined ? unsettled(attempt, name!) : placementFact(attempt, name!, keys[1], want);
-		case 'outdated':
-		case 'pending':
-			return unsettled(attempt, name!);
-		case 'update':
-			return textFor(want) === 'completed' ? updateFact(attempt, name!) : unsettled(attempt, name!);
-		case 'stack':
-			return want?.op === '!=' && want.value !== '' ? { kind: 'present', object: 'service', name: name! } : undefined;
-		default:
-			return settingFact(attempt, name!, keys, want);
-	}
+export function serviceFact(attempt: GoalAttempt, [name = '', ...keys]: string[], want?: Want): GoalFact | undefined {
+	if (!serviceIn(attempt, name)) return absent(attempt, 'service', name);
+	const explain = valueAt(FIELDS, [keys[0] ?? '']) as Explain | undefined;
+	return explain ? explain(attempt, name, want, keys[1]) : settingFact(attempt, name, keys, want);
 }

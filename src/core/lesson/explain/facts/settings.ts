@@ -1,16 +1,20 @@
 // Facts about a service's settings. Where the learner has to find a setting, it's only named once they've changed it.
-import { solutionOf } from '../../lesson-types.ts';
+import { isPuzzle } from '../../puzzle.ts';
 import type { ServiceFacts } from '../../snapshot/snapshot.ts';
 import type { GoalAttempt } from '../attempt.ts';
+import { cardsOf, isLiteral } from '../cards.ts';
 import type { Want } from '../false-parts.ts';
-import type { GoalFact, ListSetting, Repair, ScalarSetting } from '../goal-fact.ts';
-import { isChanged, needing, textFor, UNTOUCHED, valueAt, valueFor } from './wants.ts';
+import type { GoalFact, Repair } from '../goal-fact.ts';
+import { isChanged, needing, textFor, valueAt, valueFor } from './wants.ts';
+
+type Row = readonly [initial: string | number, option: string, unit?: string];
 
 /** For each setting, Docker's default, and the option of `docker service update` with its unit. */
-const SCALARS: Readonly<Record<ScalarSetting, [initial: string | number, option: string, unit?: string]>> = {
+export const SCALARS = {
 	image: ['', '--image'],
 	mode: ['replicated', ''],
 	hostname: ['', '--hostname'],
+	stopSignal: ['', '--stop-signal'],
 	logDriver: ['', '--log-driver'],
 	healthcheck: ['', '--health-cmd'],
 	order: ['stop-first', '--update-order'],
@@ -27,10 +31,10 @@ const SCALARS: Readonly<Record<ScalarSetting, [initial: string | number, option:
 	'reserved.cpus': [0, '--reserve-cpu'],
 	'limit.memory': [0, '--limit-memory', 'M'],
 	'limit.cpus': [0, '--limit-cpu']
-};
+} satisfies Record<string, Row>;
 
 /** For each list, the options that add and remove an item, without `-add` and `-rm`. */
-const LISTS: Readonly<Record<ListSetting, string>> = {
+export const LISTS = {
 	ports: '--publish',
 	networks: '--network',
 	secrets: '--secret',
@@ -40,6 +44,11 @@ const LISTS: Readonly<Record<ListSetting, string>> = {
 	mounts: '--mount',
 	env: '--env'
 };
+
+/** Each language has a table with the same keys, so the compiler reports a setting without words. */
+export type ScalarSetting = keyof typeof SCALARS;
+export type ListSetting = keyof typeof LISTS;
+
 /** The lists whose items can be given to those options as they are. */
 const PLAIN_LISTS: readonly string[] = ['networks', 'secrets', 'configs', 'constraints'];
 
@@ -54,22 +63,32 @@ export function repairOf({ secrecy, now, lesson }: GoalAttempt, service: string,
 
 function updating(service: string, option: string, value: string | undefined): Repair {
 	if (value === undefined) return { by: 'option', text: `docker service update ${option}` };
-	const word = /^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`;
+	const word = isLiteral(value) ? value : `'${value.replaceAll("'", "'\\''")}'`;
 	return { by: 'command', text: `docker service update ${option} ${word} ${service}` };
 }
 
 /** Explains a false test of a setting of an existing service. */
 export function settingFact(attempt: GoalAttempt, service: string, keys: string[], want?: Want): GoalFact | undefined {
 	const fact = factAbout(attempt, service, keys, want);
-	if (!fact || attempt.secrecy === 'shown') return fact;
-	const setting = keys[0] === 'targets' || keys[0] === 'publish' ? 'ports' : keys[0]!;
-	const path = ['services', service, ...(keys[0] === 'reserved' || keys[0] === 'limit' ? keys : keys.slice(0, 1))];
+	return fact && isKnown(attempt, service, keys) ? fact : undefined;
+}
+
+/** Returns true if the learner knows of a setting, because a card has it or they've changed it. */
+export function isKnown(attempt: GoalAttempt, service: string, keys: readonly string[]): boolean {
+	const { secrecy, step, now, before } = attempt;
+	const path = keys[0] === 'reserved' || keys[0] === 'limit' ? keys : keys.slice(0, 1);
+	const name = keys[0] === 'targets' || keys[0] === 'publish' ? 'ports' : path.join('.');
+	const [initial, option] = SCALARS[name as ScalarSetting] ?? [undefined, LISTS[name as ListSetting]];
+	const cards = cardsOf(step).filter(({ options }) => option in options || `${option}-add` in options);
+	// If only a turn makes the step secret, it hides no more than its own cards have.
+	const isHidden =
+		isPuzzle(step) || cards.length > 0 || step.blocks.some(({ type, turn }) => turn && type === 'change');
+	if (secrecy === 'shown' || (secrecy === 'puzzle' && !isHidden)) return true;
+	if (cards.some(({ isOnPage, options }) => isOnPage && options['--name']?.[0] === service)) return true;
+	if (service in before.services) return isChanged(attempt, ['services', service, ...path]);
 	// A new service has "changed" in every setting, also in those that the learner has never heard of.
-	const isAtDefault =
-		!(service in attempt.before.services) &&
-		((fact.kind === 'setting' && fact.has === SCALARS[fact.setting][0]) ||
-			(fact.kind === 'settings' && fact.has.length === 0 && setting !== 'ports'));
-	return isChanged(attempt, path) && !isAtDefault ? fact : UNTOUCHED;
+	const has = valueAt(now.services[service], path);
+	return typeof has === 'object' ? name === 'ports' || Object.keys(has!).length > 0 : has !== initial;
 }
 
 function factAbout(attempt: GoalAttempt, service: string, keys: string[], want?: Want): GoalFact | undefined {
@@ -79,7 +98,7 @@ function factAbout(attempt: GoalAttempt, service: string, keys: string[], want?:
 	const has = valueAt(facts, keys);
 	if (Object.hasOwn(SCALARS, keys.join('.'))) {
 		const setting = keys.join('.') as ScalarSetting;
-		const [, option, unit = ''] = SCALARS[setting];
+		const [, option, unit = '']: Row = SCALARS[setting];
 		const needs = valueFor(want);
 		const value = needs?.bound === 'exactly' ? `${needs.value}${unit}` : undefined;
 		const repair = repairOf(attempt, service, option ? updating(service, option, value) : { by: 'recreating' });
@@ -137,9 +156,8 @@ function itemsOf({ env = {}, mounts = [], ...service }: ServiceFacts, setting: L
 }
 
 /** Returns the pair of ports, such as `8080:80`, with which the lesson's commands publish a port. */
-function mappingFor({ lesson }: GoalAttempt, port: string): string | undefined {
-	const commands = lesson.steps.flatMap(solutionOf).flatMap((action) => (action.type === 'command' ? action.text : []));
-	return commands
-		.flatMap((text) => text.split(/[\s=]/))
-		.find((word) => /^\d+:\d+$/.test(word) && word.startsWith(`${port}:`));
-}
+const mappingFor = ({ lesson }: GoalAttempt, port: string): string | undefined =>
+	lesson.steps
+		.flatMap(cardsOf)
+		.flatMap(({ options }) => options['--publish'] ?? options['--publish-add'] ?? [])
+		.find((pair) => pair.startsWith(`${port}:`));

@@ -1,13 +1,10 @@
 // Compares values with what a goal wants, and decides how much of that a message may tell.
-import type { Snapshot } from '../../snapshot/snapshot.ts';
 import type { GoalAttempt } from '../attempt.ts';
 import type { Want } from '../false-parts.ts';
-import type { GoalFact, Need } from '../goal-fact.ts';
-
-export const UNTOUCHED: GoalFact = { kind: 'untouched' };
+import type { Need } from '../goal-fact.ts';
 
 /** Returns a field of a snapshot or of a file's data, or undefined if it doesn't exist. */
-export const valueAt = (root: Snapshot | object | undefined, path: readonly string[]): unknown =>
+export const valueAt = (root: object | undefined, path: readonly string[]): unknown =>
 	path.reduce<unknown>(
 		(value, key) =>
 			typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? Reflect.get(value, key) : undefined,
@@ -19,6 +16,10 @@ export const isChanged = ({ now, before }: GoalAttempt, path: readonly string[])
 
 /** Returns true if the step's text states the result, so that a message may repeat it. */
 export const mayTellResult = ({ secrecy }: GoalAttempt): boolean => secrecy === 'shown' || secrecy === 'puzzle';
+
+/** Returns the virtual time, in seconds, at which the learner's latest change to the cluster began. */
+export const changedAt = ({ view }: GoalAttempt): number =>
+	(view.commands.findLast(({ hasWritten }) => hasWritten)?.at ?? 0) / 1000;
 
 export function isMet(value: number, { op, value: other }: Want): boolean {
 	const difference = Math.sign(value - Number(other));

@@ -1,8 +1,8 @@
 // Slips in how a command was written.
 import { COMMANDS } from '../../../redaction/docker-syntax.ts';
 import type { Slip } from '../slip.ts';
-import { cardsOfLesson, mentions, repositoryOf, solutionPrograms, valuesOf } from './cards.ts';
-import { cardsNamed, flagOf, isCard, isUnderWay, operandsOf, successesOf, type Work } from './work.ts';
+import { cardsOf, repositoryOf } from '../cards.ts';
+import { cardsNamed, flagOf, isInGoal, isUnderWay, operandsOf, type Work } from '../work.ts';
 
 const CREATE = 'docker service create';
 /** The long options of both commands, because learners also use one's options with the other. */
@@ -22,23 +22,23 @@ function isDockerOption(word: string, isFirst: boolean): boolean {
 
 /** Returns the option of Docker's own among the words after an image, unless the lesson puts it there, too. */
 function misplacedOption({ lesson }: Work, image: string, words: readonly string[]): string | undefined {
-	const intended = cardsOfLesson(lesson).flatMap(({ args }) => {
-		const at = args.findLastIndex((word) => repositoryOf(word) === repositoryOf(image));
-		return at < 0 ? [] : args.slice(at + 1).map((word) => word.split('=')[0]);
-	});
+	const intended = lesson.steps
+		.flatMap(cardsOf)
+		.flatMap(({ operands: [first = '', ...rest] }) => (repositoryOf(first) === repositoryOf(image) ? rest : []))
+		.map((word) => word.split('=')[0]);
 	return words
 		.map((word) => word.split('=')[0]!)
 		.find((word, i) => isDockerOption(word, i === 0) && !intended.includes(word));
 }
 
 export function optionAfterServiceImage(work: Work): Slip | undefined {
-	const { now, before, check } = work;
+	const { now, before } = work;
 	const creates = cardsNamed(work, CREATE);
-	const wanted = creates.flatMap((card) => valuesOf(card, '--name'));
+	const wanted = creates.flatMap((card) => card.options['--name'] ?? []);
 	const isOneMissing = wanted.length < creates.length || wanted.some((name) => !(name in now.services));
 	for (const [service, { id, stack, image, args = [] }] of Object.entries(now.services)) {
 		if (stack !== '' || args.length === 0 || before.services[service]?.id === id) continue;
-		if (!mentions(check.that, service) && !wanted.includes(service) && !isOneMissing) continue;
+		if (!isInGoal(work, service) && !wanted.includes(service) && !isOneMissing) continue;
 		const option = misplacedOption(work, image, args);
 		if (option)
 			return { kind: 'serviceOptionAfterImage', option, service, isWaiting: isUnderWay(work, CREATE), removes: true };
@@ -55,8 +55,8 @@ export function optionAfterRunImage(work: Work): Slip | undefined {
 	if (!option) return undefined;
 	const [container] = flagOf(run, '--name');
 	const containers = [...(work.view.machines.get(run.machine)?.containers.values() ?? [])];
-	const isLeft = container !== undefined && containers.some(({ name }) => name === container);
-	return { kind: 'runOptionAfterImage', option, ...(isLeft && { container, removes: true }) };
+	const left = containers.find(({ name }) => name === container);
+	return { kind: 'runOptionAfterImage', option, container: left?.name, removes: left !== undefined };
 }
 
 /** Finds a constraint that the shell has split at its spaces. */
@@ -71,17 +71,4 @@ export function splitConstraint({ failure }: Work): Slip | undefined {
 			return { kind: 'splitConstraint', joined: `${key!}${operator === '!=' ? '!=' : '=='}${value!}` };
 	}
 	return undefined;
-}
-
-/** Finds a docker command of the solution's kind that has failed, and that the step still needs. */
-export function commandFailed(work: Work): Slip | undefined {
-	const { failure, last, now } = work;
-	// If the step's own command fails, or Docker is down, there's nothing to correct in the command.
-	if (!failure?.name.startsWith('docker ') || !failure.docker || isCard(work, last!)) return undefined;
-	if (now.swarm.active && !now.swarm.quorum) return undefined;
-	const needed = solutionPrograms(work.step).filter(({ name }) => name === failure.name);
-	const isNeeded = successesOf(work, failure.name).length < Math.max(needed.length, 1);
-	return isNeeded && cardsNamed(work, failure.name).length > 0
-		? { kind: 'commandFailed', program: failure.name }
-		: undefined;
 }

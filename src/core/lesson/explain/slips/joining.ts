@@ -1,20 +1,9 @@
 // Slips in creating and joining a swarm.
+import { readsField } from '../../expressions/reads.ts';
 import { hasPrinted } from '../../snapshot/program-output.ts';
 import type { ProgramFacts } from '../../snapshot/programs.ts';
 import type { Slip } from '../slip.ts';
-import { goalsOf, mentions } from './cards.ts';
-import {
-	cardsNamed,
-	commandOf,
-	ifShown,
-	ifTold,
-	isCard,
-	isFailure,
-	operandsOf,
-	optional,
-	successesOf,
-	type Work
-} from './work.ts';
+import { cardsNamed, ifShown, ifTold, isFailure, isInGoal, operandsOf, successesOf, type Work } from '../work.ts';
 
 const INIT = 'docker swarm init';
 const JOIN = 'docker swarm join';
@@ -24,7 +13,7 @@ const hasLeftSince = (work: Work, { machine, ended }: ProgramFacts): boolean =>
 
 /** Finds a swarm that was created on the wrong machine, or next to the one that's there. */
 export function straySwarm(work: Work): Slip | undefined {
-	const { now, before, step, secrecy } = work;
+	const { now, before, secrecy } = work;
 	const founders = successesOf(work, INIT)
 		.filter((run) => !run.args.includes('--force-new-cluster') && !hasLeftSince(work, run))
 		.map(({ machine }) => machine)
@@ -38,7 +27,7 @@ export function straySwarm(work: Work): Slip | undefined {
 	// An older swarm may be beyond repair, if the step itself creates a new one.
 	if (founders.length > 1 || (hasOlderSwarm && wanted.length === 0))
 		return { kind: 'secondSwarm', machine, shouldJoin: cardsNamed(work, JOIN).length > 0, removes: true };
-	const home = wanted.find((one) => (secrecy === 'shown' || mentions(goalsOf(step), one)) && ifTold(work, one));
+	const home = wanted.find((one) => (secrecy === 'shown' || isInGoal(work, one)) && ifTold(work, one));
 	if (home === undefined || now.machines[home]?.manager) return undefined;
 	return { kind: 'swarmElsewhere', machine, wanted: home, removes: true };
 }
@@ -49,8 +38,7 @@ export function joinPending(work: Work): Slip | undefined {
 	);
 	if (!join) return undefined;
 	const first = work.runs.find((run) => run.name === JOIN && run.machine === join.machine && !hasLeftSince(work, run));
-	const command = first && commandOf(work, first);
-	if (!command || isCard(work, command)) return undefined;
+	if (!first || cardsNamed(work, JOIN).some(({ operands }) => operands[0] === operandsOf(first)[0])) return undefined;
 	// If the address is a manager's, something else is in the way, and joining again wouldn't help.
 	const target = operandsOf(first)[0]?.replace(/:2377$/, '');
 	const managers = [...work.view.machines.values()].filter(({ manager }) => manager);
@@ -63,13 +51,13 @@ export function joinOnMember(work: Work): Slip | undefined {
 	if (failure?.name !== JOIN || now.machines[failure.machine]?.swarm !== 'active') return undefined;
 	const outside = cardsNamed(work, JOIN).find(({ machine }) => now.machines[machine]?.swarm === 'inactive');
 	if (!outside || !hasPrinted(failure, 'already part of a*warm')) return undefined;
-	return { kind: 'joinOnMember', machine: failure.machine, ...optional('wanted', ifTold(work, outside.machine)) };
+	return { kind: 'joinOnMember', machine: failure.machine, wanted: ifTold(work, outside.machine) };
 }
 
 /** Finds a machine that has joined with the token for the other role. */
 export function wrongToken(work: Work): Slip | undefined {
 	const { now, check, cards, secrecy } = work;
-	if (secrecy === 'incident' || !/manager|worker|role|reachable/.test(check.that)) return undefined;
+	if (!readsField(check, 'nodes.*.role', 'machines.*.manager', 'swarm.managers', 'swarm.reachable')) return undefined;
 	if (cards.some(({ name }) => /^docker node (?:promote|demote)$/.test(name)) && secrecy === 'shown') return undefined;
 	for (const run of work.runs) {
 		const { machine, name, code, args } = run;
@@ -84,7 +72,7 @@ export function wrongToken(work: Work): Slip | undefined {
 		const other = role === 'manager' ? '$worker_token' : '$manager_token';
 		if (joins.length === 0 || !joins.every((card) => card.args.some((word) => word.endsWith(other)))) continue;
 		const repair = `docker node ${role === 'manager' ? 'demote' : 'promote'} ${machine}`;
-		return { kind: 'wrongToken', machine, role, ...optional('repair', ifShown(work, repair)) };
+		return { kind: 'wrongToken', machine, role, repair: ifShown(work, repair) };
 	}
 	return undefined;
 }

@@ -1,11 +1,11 @@
 // A published port and a container's port in the wrong order.
 import type { ServiceFacts } from '../../snapshot/snapshot.ts';
+import { mentions, type Card } from '../cards.ts';
 import type { PortRepair, Slip } from '../slip.ts';
-import { mentions, valuesOf, type Card } from './cards.ts';
+import { cardsNamed, flagOf, ifTold, isInGoal, successesOf, type Work } from '../work.ts';
 import { latestStack } from './stack-files.ts';
-import { cardsNamed, flagOf, ifTold, isOnPage, successesOf, type Work } from './work.ts';
 
-const pairsIn = (card: Card): string[] => valuesOf(card, '-p', '--publish', '--publish-add');
+const pairsIn = ({ options }: Card): string[] => [...(options['--publish'] ?? []), ...(options['--publish-add'] ?? [])];
 
 export function swappedServicePorts(work: Work): Slip | undefined {
 	const { now, before, check, step, cards } = work;
@@ -16,13 +16,13 @@ export function swappedServicePorts(work: Work): Slip | undefined {
 		for (const [published, target] of Object.entries(service.targets)) {
 			const [given, wanted] = [`${published}:${target}`, `${target}:${published}`];
 			if (open.includes(target) || before.services[name]?.targets[published] === target) continue;
-			const isNeeded = needed.includes(target) || mentions(check.that, String(target));
+			const isNeeded = needed.includes(target) || isInGoal(work, String(target));
 			const isIntended = inCards.includes(given) || (needed.includes(Number(published)) && !inCards.includes(wanted));
 			if (!isNeeded || isIntended || !ifTold(work, String(target))) continue;
 			// The file has been corrected, and only has to be deployed.
 			if (service.stack !== '' && mentions(latestStack(work)?.text ?? '', wanted)) continue;
 			const repair = repairOf(work, name, service, Number(published));
-			return { kind: 'swappedPorts', given, wanted, repair, ...(repair.by !== 'file' && { removes: true }) };
+			return { kind: 'swappedPorts', given, wanted, repair, removes: repair.by !== 'file' };
 		}
 	return undefined;
 }
@@ -30,7 +30,7 @@ export function swappedServicePorts(work: Work): Slip | undefined {
 function repairOf(work: Work, name: string, service: ServiceFacts, published: number): PortRepair {
 	if (service.stack !== '') return { by: 'file' };
 	const target = service.targets[published]!;
-	const isInCard = work.cards.some((card) => pairsIn(card).includes(`${target}:${published}`) && isOnPage(work, card));
+	const isInCard = work.cards.some((card) => pairsIn(card).includes(`${target}:${published}`) && card.isOnPage);
 	if (work.secrecy !== 'shown' && !isInCard) return { by: 'swapping' };
 	// `--publish-rm` removes every port with that target and mode, and Docker 1.12 has other flags.
 	const isShared = Object.values(service.targets).filter((port) => port === target).length > 1;
