@@ -5,6 +5,12 @@ file-empty:
   en: "`compose.yaml` is still empty. Open it in the Files tab."
   zh-CN: "`compose.yaml` 还是空的，在“文件”标签页里打开它。"
 
+local-network:
+  when: runs('docker stack deploy').exists(p, printed(p, 'cannot be used with services') && !ran('docker stack|network rm', p.ended) && !ran('docker stack deploy', p.ended))
+  en: Services can only use overlay networks, and a deploy never changes a network that exists. Make sure that the file sets no other `driver`, run `docker stack rm tasting`, and deploy again.
+  zh-CN: 服务只能使用覆盖网络，而部署不会修改已有的网络。确认文件里没有指定别的 `driver`，执行 `docker stack rm tasting`，再重新部署。
+  removes: true
+
 other-names:
   when: services.exists(s, services[s].stack == 'tasting' && !(s in ['tasting_web', 'tasting_db'])) && !(has(services.tasting_web) && has(services.tasting_db))
   en: The services have to be called `web` and `db`. Rename them in the file, run `docker stack rm tasting`, and deploy again.
