@@ -24,8 +24,11 @@ function isLeftEmptyOnPurpose({ lesson, step, check }: Work, key: string, variab
 	)
 		return false;
 	const isUsedIn = (part: unknown): boolean => JSON.stringify(part).includes(`\${${variable}}`);
+	const written = solutionOf(step).map((one) =>
+		one.type === 'change' ? one.lines.filter((line) => line[0] === '+') : one
+	);
 	const isUsedEarlier = isUsedIn([lesson.cluster.files, steps.map(solutionOf)]);
-	return isUsedIn(solutionOf(step)) || (isUsedEarlier && !readsField(check, `services.*.env.${key}`));
+	return isUsedIn(written) || (isUsedEarlier && !readsField(check, `services.*.env.${key}`));
 }
 
 /** Finds a variable that `.env` has and the stack file uses, but that the latest deploy didn't get from its shell. */
