@@ -238,7 +238,7 @@ describe('a message that stays', () => {
 		expect(messagesAfter(lessonOf(create, scale), ...lines)).toEqual([
 			'Not yet: Think again.',
 			'Not yet: Think again.',
-			'Not yet: Think again. web has four replicas, and needs two. [Compare with a solution]'
+			'Not yet: Think again. web has four replicas, and needs two. Run docker service scale web=2. [Compare with a solution]'
 		]);
 	});
 
