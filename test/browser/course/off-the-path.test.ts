@@ -74,6 +74,7 @@ it('a failed command is quoted, and failing again brings up the comparison', asy
 	const page = await site.open('#/lesson/first-swarm/scale');
 	const goals = page.locator('#goals');
 	const compare = goals.getByRole('button', { name: en.goals.compare });
+	await page.locator('#lesson .options button').first().click();
 	await run(page, 'docker service scale wbe=3');
 	await expect.poll(() => goals.textContent()).toContain('service wbe not found');
 	expect(await compare.count()).toBe(0);

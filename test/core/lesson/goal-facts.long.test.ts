@@ -349,7 +349,6 @@ describe('after a failed attempt', () => {
 		expect(messageAfter(play, MISSPELLED)).toBe(QUOTE);
 		play.world.browse({ url: 'http://mgr1:8080/', method: 'GET', body: '' }, () => {});
 		play.until(() => false, 1000);
-		play.runner.evaluate();
 		expect(messageAfter(play)).toContain('Your last request went to `mgr1:8080`, and `web.');
 		messageAfter(play, MISSPELLED, 'wait 1');
 		play.attempt({ actions: [{ type: 'fault', text: 'power off wrk1' }] });

@@ -166,8 +166,9 @@ export class StepDiagnosis {
 
 	/** Finds out whether the restart that a note asks for helps, and whether a repair would do. */
 	askedRestart(): Obstacle | undefined {
-		const isJudged = this.runs() !== undefined || !this.damage().some((one) => isInDoubt(this.lesson, one));
-		const obstacle = this.canGoBack() && isJudged ? this.tryRestart('asked', { mattersAnyway: true }) : undefined;
+		if (!this.canGoBack() || (!this.runs() && this.damage().some((one) => isInDoubt(this.lesson, one))))
+			return undefined;
+		const obstacle = this.tryRestart('asked', { mattersAnyway: true });
 		return obstacle?.restart === 'ours' ? { ...obstacle, kind: 'stuck' } : obstacle;
 	}
 

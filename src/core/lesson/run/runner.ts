@@ -354,8 +354,11 @@ export class LessonRunner {
 	private countAttempt(event: SeenEvent): void {
 		const repeats = this.repeats[this.state.current]!;
 		if (event.type === 'fault') repeats.addFault(event.text);
-		else if (event.type === 'journey' && event.by === 'browser' && event.count > 0) repeats.add();
-		else if (event.type === 'command.end') {
+		else if (event.type === 'journey' && event.by === 'browser' && event.count > 0) {
+			repeats.add();
+			this.current.tried = true;
+			this.scheduleCheck();
+		} else if (event.type === 'command.end') {
 			const command = this.view.commands.findLast(({ id }) => id === event.id);
 			if (command) repeats.addCommand(command, checksOf(this.step)[firstOpenGoal(this.step, this.current) ?? -1]);
 		}
