@@ -84,8 +84,8 @@ workers-only:
 
 page-down:
   when: "saw('right after the cut: 0')"
-  en: No other machine had a working task of `web`. Run it on several machines, and remember that tasks don't move back by themselves.
-  zh-CN: 其他机器上都没有可用的 `web` 任务。要让它在多台机器上运行；别忘了，任务不会自己迁回去。
+  en: No other machine had a working task of `web`. Run it on several `active` nodes, and remember that tasks don't move back by themselves.
+  zh-CN: 其他机器上都没有可用的 `web` 任务。要让它在多个 `active` 状态的节点上运行；别忘了，任务不会自己迁回去。
 
 page-stays-down:
   when: test.output.matches('once Swarm has reacted. [0-7]')

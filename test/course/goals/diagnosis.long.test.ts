@@ -101,7 +101,7 @@ test.each([
 test.each([
 	[
 		'quick-start-names/tasks',
-		'suspected',
+		'blocking',
 		['moby$ fault block node1 4789', 'moby$ docker exec {{container redis1}} ping -c1 tasks.redis2 | tail -2']
 	],
 	[

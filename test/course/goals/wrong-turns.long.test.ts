@@ -61,7 +61,7 @@ function follow(lesson: Lesson, play: LessonPlay, line: string): void {
 			.filter(({ test }, i) => !test && state.checks[i]!.passed === passed)
 			.map(({ goal }) => htmlToText(goal))
 			.join('\n');
-	const said = state.checks.map(({ say, found }) => htmlToText(say || observationHtml(found, observations))).join('\n');
+	const said = state.checks.map(({ say, found }) => htmlToText(observationHtml(found, observations) || say)).join('\n');
 	const [first = '', ...words] = line.replace(/^# /, '').split(' ');
 	const text = words.join(' ');
 	const act = (action: Action): void => {

@@ -1,6 +1,6 @@
 // The ways in which the curious learner leaves a step's path.
 import { formatAction, solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { programsIn } from '../../../core/lesson/script/command-effects.ts';
+import { onlyLooks, programsIn } from '../../../core/lesson/script/command-effects.ts';
 import type { Rng } from '../../../core/sim/rng.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { FileLocation } from '../../../core/world/file-inputs.ts';
@@ -206,7 +206,9 @@ const DISORDERS = {
 			);
 		const [first, ...others] = [attempt(), attempt(), attempt()];
 		const lastOf = (detour: Detour | undefined): Action[] =>
-			detour?.actions.filter(({ type }) => type !== 'wait').slice(-1) ?? [];
+			detour?.actions
+				.filter((one) => one.type === 'fault' || (one.type === 'command' && !onlyLooks(one.text)))
+				.slice(-1) ?? [];
 		const [last] = lastOf(first);
 		if (!first || !last) return undefined;
 		// Each further attempt repeats the first, takes another one's last command, or varies a word.

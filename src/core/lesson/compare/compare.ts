@@ -5,7 +5,7 @@ import { evaluate } from '../expressions/evaluate.ts';
 import { checksOf, formatAction, type Action, type Attempt, type Block, type Lesson } from '../lesson-types.ts';
 import type { Play } from '../run/player.ts';
 import type { LessonRunner } from '../run/runner.ts';
-import type { WorldCopier } from '../run/test-alone.ts';
+import { replay, type WorldCopier } from '../run/test-alone.ts';
 import { playStep } from '../run/world-machines.ts';
 import { declaredState, type DeclaredState } from './declared-state.ts';
 import type { Difference, Visible } from './difference.ts';
@@ -40,13 +40,8 @@ export function* compare(learner: Playing, copyWorld: WorldCopier, visible?: Vis
 	const known = caches.get(lesson) ?? caches.set(lesson, new Map()).get(lesson)!;
 	const key = JSON.stringify([recording.seed, recording.era, index, route]);
 	const cache = known.get(key) ?? known.set(key, { solutions: [] }).get(key)!;
-	function* replay(to: Recording): Play<Playing> {
-		const copy = copyWorld(to);
-		yield* copy.machines.wait(Math.max(0, to.end - copy.machines.now));
-		return copy;
-	}
 	function* play(solution: Attempt): Play<Stages> {
-		const copy = yield* replay(cache.earlier ?? { ...recording, inputs: [], end: 0 });
+		const copy = yield* replay(cache.earlier ?? { ...recording, inputs: [], end: 0 }, copyWorld);
 		if (!cache.earlier) for (const i of route) yield* playStep(lesson, i, copy.machines, copy.runner);
 		cache.earlier ??= copy.machines.recording();
 		const stages: Stages = [];
@@ -63,7 +58,7 @@ export function* compare(learner: Playing, copyWorld: WorldCopier, visible?: Vis
 	const before = { ...recording, inputs: recording.inputs.slice(0, entry), end: recording.inputs[entry]!.t };
 	const inputs = JSON.stringify([before.inputs, before.end]);
 	const own = { now: stateOf(learner), parts: falsePartsOf(learner.runner, visible?.goals) };
-	if (cache.start?.inputs !== inputs) cache.start = { inputs, state: stateOf(yield* replay(before)) };
+	if (cache.start?.inputs !== inputs) cache.start = { inputs, state: stateOf(yield* replay(before, copyWorld)) };
 	const start = cache.start.state;
 	let nearest: Difference[] | undefined;
 	for (const [i, solution] of step.solutions.entries()) {

@@ -6,7 +6,7 @@ import { readsField, readsOf } from '../expressions/reads.ts';
 import { checksOf } from '../lesson-types.ts';
 import { secrecyOf } from '../puzzle.ts';
 import type { LessonRunner } from '../run/runner.ts';
-import { onlyLooks } from '../script/command-effects.ts';
+import { onlyLooks, programsIn } from '../script/command-effects.ts';
 import { fillCommand } from '../script/placeholders.ts';
 import { isSameCommand } from '../script/same-command.ts';
 import { outputOf } from '../snapshot/program-output.ts';
@@ -80,6 +80,10 @@ export function workIn(runner: LessonRunner, goal: number, disks = NO_DISKS): Wo
 			? work
 			: { ...work, unanswered: browsed };
 	if (!last || (last.code !== undefined && editedAt > last.at && editedAt >= last.endedAt)) return work;
+	// A line that ends in `&` succeeds at once, whatever becomes of its program.
+	const jobs = /&\s*$/.test(last.line) ? programsIn(last.line).map(({ name }) => name) : [];
+	const job = runsOf(work, { ...last, code: undefined }).find(({ name }) => jobs.includes(name));
+	if (job && isFailure(job.code) && job.code < 128) return { ...work, last, failed: last, failure: job };
 	if (
 		!isFailure(last.code) ||
 		hasTicked(Math.min(last.at + 1, last.endedAt), last.endedAt) ||

@@ -6,8 +6,9 @@ import type { CommandView } from '../../view/cluster.ts';
 import { diagnose } from '../../view/diagnosis/diagnose.ts';
 import { factKey, rootOf } from '../../view/diagnosis/problem.ts';
 import type { Action, Invariant } from '../lesson-types.ts';
-import type { Play } from '../run/player.ts';
-import type { TestWorld, WorldCopier } from '../run/test-alone.ts';
+import { waitForGoals, type Play } from '../run/player.ts';
+import { seemsDone } from '../run/step-state.ts';
+import { replay, type TestWorld, type WorldCopier } from '../run/test-alone.ts';
 import { tryInvariant } from '../run/try-invariant.ts';
 import { onlyLooks } from '../script/command-effects.ts';
 import { canFinish, playUntilHang } from './can-finish.ts';
@@ -27,6 +28,11 @@ export interface BlameTrial {
 	invariant?: number;
 	/** True if the trouble matters even if this step can be finished. */
 	mattersAnyway?: true;
+	/**
+	 * Set if the learner has tried the whole step. 'settling' means that the attempt gets time to work before our solution
+	 * is played on top of it. 'stuck' means that nothing is left to run, and waiting is known not to help.
+	 */
+	attempt?: 'settling' | 'stuck';
 	/** True to try restarts if nothing else helps. */
 	mayRestart?: true;
 	/** The time of the learner's last change, if an earlier verdict may no longer hold. It makes this another trial. */
@@ -79,7 +85,10 @@ function* tryWaysOut(trial: BlameTrial, present: TestWorld, copyWorld: WorldCopi
 	const files = yield* readFiles(writtenSince(0, changes, lesson), present.machines);
 	const filesSince = (t: number): OwnFile[] =>
 		writtenSince(t, changes, lesson).flatMap((place) => files.filter((file) => isSameLocation(file, place)));
-	const isBlocked = !(yield* invariant ? holdsIn(present, invariant) : finishes(present));
+	if (trial.attempt === 'settling' && !invariant)
+		yield* waitForGoals(present.runner.step, () => seemsDone(state.steps[trial.step]), present.machines);
+	const isBlocked =
+		(trial.attempt === 'stuck' && !invariant) || !(yield* invariant ? holdsIn(present, invariant) : finishes(present));
 	if (!isBlocked && !invariant && !trial.mattersAnyway) return { is: 'harmless' };
 
 	// If the trouble passes by itself, any repair would seem to help. The loss of what a later step needs doesn't pass.
@@ -122,12 +131,6 @@ function* tryWaysOut(trial: BlameTrial, present: TestWorld, copyWorld: WorldCopi
 	const fresh = yield* replay(rewoundTo(recording, { t: 0, before: [] }), copyWorld);
 	yield* fresh.machines.enter(lesson.steps[0]!.id);
 	return { is: 'unproven', ...((yield* finishes(fresh)) && { restart: 'ours' }) };
-}
-
-export function* replay(recording: Recording, copyWorld: WorldCopier): Play<TestWorld> {
-	const copy = copyWorld(recording);
-	yield* copy.machines.wait(Math.max(0, recording.end - copy.machines.now));
-	return copy;
 }
 
 function* holdsIn(copy: TestWorld, invariant: Invariant): Play<boolean> {

@@ -4,7 +4,7 @@ import { diagnoseHang } from '../../view/diagnosis/hangs.ts';
 import { solutionOf, type Action } from '../lesson-types.ts';
 import { playActions, TIMED_OUT, waitForGoals, type Play } from '../run/player.ts';
 import { isDown, isReady } from '../run/step-state.ts';
-import type { TestWorld, WorldCopier } from '../run/test-alone.ts';
+import { replay, type TestWorld, type WorldCopier } from '../run/test-alone.ts';
 import { TEST_MARKS } from '../run/test-marks.ts';
 import { testStep } from '../run/test-step.ts';
 import { milestonesIn } from './learner-actions.ts';
@@ -38,14 +38,22 @@ export function* canFinish(copy: TestWorld, route: readonly number[], copyWorld:
 		yield* playActions(shell, machines);
 		const wasDone = state.done && state.checks.length > 0;
 		if (wasDone) yield* machines.wait(EFFECT_MS);
+		// Goals that only await their test need nothing more either, unless the test then fails.
+		const isLast = index === route.at(-1);
+		if (isLast && !state.done && isOver() && missing.length > 0 && (yield* passesTest(copy, copyWorld))) return true;
 		const isDone = wasDone && isOver();
 		if (!isDone && !((yield* playUntilHang(missing, copy)) && (yield* waitForGoals(step, isOver, machines))))
 			return false;
-		if (index === route.at(-1)) return state.testRound === undefined || !(yield* testStep(runner, machines, copyWorld));
+		if (isLast) return state.testRound === undefined || !(yield* testStep(runner, machines, copyWorld));
 		if (state.testRound !== undefined) yield* machines.enter(TEST_MARKS.passed);
 		if (!(yield* playUntilHang(left().actions, copy))) return false;
 	}
 	return true;
+}
+
+function* passesTest({ machines: present }: TestWorld, copyWorld: WorldCopier): Play<boolean> {
+	const { runner, machines } = yield* replay(present.recording(), copyWorld);
+	return !(yield* testStep(runner, machines, copyWorld));
 }
 
 function isHanging(view: ClusterView): boolean {

@@ -4,8 +4,8 @@ import { diagnose } from '../../view/diagnosis/diagnose.ts';
 import { chainKey, factKey, type Fact, type Problem, type UserInput } from '../../view/diagnosis/problem.ts';
 import { firstRunningMachine } from '../../view/running.ts';
 import type { Play } from '../run/player.ts';
-import type { TestWorld, WorldCopier } from '../run/test-alone.ts';
-import { MAX_SUSPECTS, replay } from './blame-trial.ts';
+import { replay, type TestWorld, type WorldCopier } from '../run/test-alone.ts';
+import { MAX_SUSPECTS } from './blame-trial.ts';
 import { readFiles, saveAgain, writtenSince } from './own-files.ts';
 import { lastUndoableAction, rewoundTo } from './undoable-action.ts';
 

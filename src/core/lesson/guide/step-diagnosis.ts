@@ -2,7 +2,6 @@
 import { factKey, isOneOf, OUTAGES, rootOf, type UserInput } from '../../view/diagnosis/problem.ts';
 import { isAside, NO_SUBJECT } from '../../view/subject.ts';
 import { isRepair } from '../../view/text/faults.ts';
-import { canCompare } from '../compare/can-compare.ts';
 import { checksOf, formatAction, type Action, type Lesson } from '../lesson-types.ts';
 import type { StepState } from '../run/runner.ts';
 import { hasMovedOn } from '../run/step-state.ts';
@@ -21,6 +20,7 @@ import {
 import type { Blame, Obstacle } from './finding.ts';
 import { learnerActionsIn, mayChange, progressIn, type TracedFacts } from './learner-actions.ts';
 import { openCheck, openGoal } from './left-over.ts';
+import { activityInStep, missingActions } from './missing-actions.ts';
 import { isAbout, isNeededLater, lossKey } from './needs.ts';
 import { repairFor } from './repairs.ts';
 import type { StepRun } from './solution-run.ts';
@@ -172,15 +172,14 @@ export class StepDiagnosis {
 		return obstacle?.restart === 'ours' ? { ...obstacle, kind: 'stuck' } : obstacle;
 	}
 
-	/** Finds a way out if neither more attempts nor waiting get the learner any further. A comparison comes first. */
+	/** Finds a way out if neither more attempts nor waiting get the learner any further. A second attempt only gets an offer. */
 	deadEnd(kind: Obstacle['kind']): Obstacle | undefined {
 		if (!this.isHalted()) return undefined;
-		const step = this.lesson.steps[this.index]!;
 		const { extra, isFinished, isLastDue } = this.progress();
 		// In a challenge, the learner's own changes are attempts at the solution.
 		const isStuck = this.isToldToWait()
-			? (isFinished && !isLastDue) || (extra.length > 0 && !step.challenge)
-			: !isLastDue && this.repeats > (canCompare(this.lesson, step) ? 1 : 0);
+			? (isFinished && !isLastDue) || (extra.length > 0 && !this.lesson.steps[this.index]!.challenge)
+			: !isLastDue && this.repeats > 1;
 		return isStuck ? this.tryRestart(kind) : undefined;
 	}
 
@@ -275,7 +274,12 @@ export class StepDiagnosis {
 			if (action && !repairs.has(formatAction(action))) repairs.set(formatAction(action), { action, ends, problem });
 		}
 		const tried = [...repairs.values()].slice(0, MAX_REPAIRS);
-		const trial = { step: index, ...given, repairs: tried.map(({ action, ends }) => ({ action, ends })) };
+		const trial = {
+			step: index,
+			...given,
+			...this.attempt(),
+			repairs: tried.map(({ action, ends }) => ({ action, ends }))
+		};
 		let verdict = forecast!.verdictOf(trial);
 		// A way back stays valid whatever the learner does next, but a repair or an acquittal doesn't.
 		const after = this.actions().findLast(mayChange)?.t ?? 0;
@@ -288,6 +292,14 @@ export class StepDiagnosis {
 		const { action: repair, problem } = tried[verdict.repair]!;
 		const blame = this.blameOn(problem.input, { backTo: problem.input.t, isInFiles: false });
 		return { ...verdict, wayOut: { problem, repair, blame } };
+	}
+
+	private attempt(): Pick<BlameTrial, 'attempt'> {
+		if (!this.progress().isAttempted) return {};
+		if (!this.forecast!.isInVain) return { attempt: 'settling' };
+		const { cluster, events } = this.facts;
+		const missing = missingActions(this.lesson.steps[this.index]!, activityInStep(cluster, events));
+		return missing.length === 0 ? { attempt: 'stuck' } : {};
 	}
 
 	private blameOn(input: UserInput, { backTo, isInFiles }: Pick<Blame, 'backTo' | 'isInFiles'>): Blame {

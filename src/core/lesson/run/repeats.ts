@@ -10,7 +10,10 @@ const EDIT_PAUSE_MS = 10_000;
 /** Counts the attempts at one step, and how many of them each note has survived. */
 export class Repeats {
 	attempts = 0;
-	private editedAt = -Infinity;
+	/** The time of the last edit, or Infinity if another kind of attempt has followed it. */
+	private editedAt = Infinity;
+	/** True if the running command has sent a request. */
+	private hasRequested = false;
 	/** The solution's commands and faults that the learner hasn't run yet. */
 	private readonly ahead: Action[];
 	/** For each note, the attempts after which it applied. */
@@ -20,28 +23,37 @@ export class Repeats {
 		this.ahead = solutionOf(step).filter(({ type }) => type === 'command' || type === 'fault');
 	}
 
-	/** @param goal the open goal. If it's about what the learner runs, looking is an attempt, too. */
+	/** @param goal the open goal. Looking and sending requests are only attempts if it's about them. */
 	addCommand({ line, code, hasWritten, hasActed }: CommandView, goal: Reader = {}): void {
+		const { hasRequested } = this;
+		this.hasRequested = false;
 		// A typed fault is counted by `addFault`.
 		if (code === 0 && line.startsWith('fault ')) return;
 		const isOwn = (action: Action): boolean => action.type === 'command' && isSameCommand(line, action.text);
 		if (code === 0 && this.isOnTheWay(isOwn)) return;
 		const isAskedFor = readsField(goal, 'programs', 'commands') || callsFunction(goal, 'ran', 'printed');
-		if (code || hasWritten || hasActed || isAskedFor || solutionOf(this.step).some(isOwn)) this.add();
+		const isTry = hasRequested ? readsField(goal, 'requests') : code || hasActed;
+		if (hasWritten || isTry || isAskedFor || solutionOf(this.step).some(isOwn)) this.add();
+	}
+
+	addRequest(isFromBrowser: boolean, goal: Reader = {}): void {
+		if (!isFromBrowser) this.hasRequested = true;
+		else if (readsField(goal, 'requests')) this.add();
 	}
 
 	addFault(text: string): void {
 		if (!this.isOnTheWay((action) => action.type === 'fault' && action.text === text)) this.add();
 	}
 
+	/** An edit is usually the first half of an attempt, so it only counts if the last edit has had no second half. */
 	addEdit(now: number): void {
-		if (now - this.editedAt > EDIT_PAUSE_MS) this.attempts++;
+		if (now - this.editedAt > EDIT_PAUSE_MS || this.attempts === 0) this.attempts++;
 		this.editedAt = now;
 	}
 
-	add(): void {
+	private add(): void {
 		this.attempts++;
-		this.editedAt = -Infinity;
+		this.editedAt = Infinity;
 	}
 
 	/**

@@ -9,7 +9,7 @@ import type { FileWatch } from '../files/file-watch.ts';
 import type { LostFile, LostFiles } from '../guide/lost-files.ts';
 import type { KeepTracker } from '../incident/keep-tracker.ts';
 import { milestoneOf, type Milestone } from '../incident/incident.ts';
-import { awaitedResultsOf, checksOf, predictionsOf, type Lesson, type Step } from '../lesson-types.ts';
+import { awaitedResultsOf, checksOf, predictionsOf, type Check, type Lesson, type Step } from '../lesson-types.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';
 import { GAP_MS, InvariantWatch, type InvariantState } from './invariant-watch.ts';
 import { Repeats } from './repeats.ts';
@@ -53,7 +53,7 @@ export interface StepState {
 	 * then.
 	 */
 	tried: boolean;
-	/** The number of attempts that have ended in this step: changes, failed commands, faults, edits and requests. */
+	/** The number of attempts that have ended in this step: see `Repeats`. */
 	attempts?: number;
 	/** The virtual time of the step's last fault or edit. */
 	editedAt?: number;
@@ -353,14 +353,16 @@ export class LessonRunner {
 
 	private countAttempt(event: SeenEvent): void {
 		const repeats = this.repeats[this.state.current]!;
+		const goal = (): Check | undefined => checksOf(this.step)[firstOpenGoal(this.step, this.current) ?? -1];
 		if (event.type === 'fault') repeats.addFault(event.text);
-		else if (event.type === 'journey' && event.by === 'browser' && event.count > 0) {
-			repeats.add();
+		else if (event.type === 'command.end') {
+			const command = this.view.commands.findLast(({ id }) => id === event.id);
+			if (command) repeats.addCommand(command, goal());
+		} else if (event.type === 'journey' && event.count > 0 && (event.by === 'browser' || event.by === 'command')) {
+			repeats.addRequest(event.by === 'browser', goal());
+			if (event.by === 'command') return;
 			this.current.tried = true;
 			this.scheduleCheck();
-		} else if (event.type === 'command.end') {
-			const command = this.view.commands.findLast(({ id }) => id === event.id);
-			if (command) repeats.addCommand(command, checksOf(this.step)[firstOpenGoal(this.step, this.current) ?? -1]);
 		}
 	}
 

@@ -15,6 +15,13 @@ export interface TestWorld {
 /** Creates a world that has a recording's inputs scheduled. It may still have to run up to the recording's end. */
 export type WorldCopier = (recording: Recording) => TestWorld;
 
+/** Creates a copy, and runs it up to the recording's end. */
+export function* replay(recording: Recording, copyWorld: WorldCopier): Play<TestWorld> {
+	const copy = copyWorld(recording);
+	yield* copy.machines.wait(Math.max(0, recording.end - copy.machines.now));
+	return copy;
+}
+
 /**
  * Calls `test` for each goal of the current step, in order, and then again on a new copy for each goal with `alone`.
  * @returns the first failure
@@ -31,9 +38,7 @@ export function* firstFailure<Failure>(
 		if (failure) return failure;
 	}
 	for (const [index, check] of checks.filter(([, { alone }]) => alone)) {
-		const copy = copyWorld(untested);
-		yield* copy.machines.wait(untested.end - copy.machines.now);
-		const failure = yield* test(check, index, copy);
+		const failure = yield* test(check, index, yield* replay(untested, copyWorld));
 		if (failure) return failure;
 	}
 	return undefined;
