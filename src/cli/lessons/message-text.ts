@@ -1,11 +1,12 @@
 // Turns what the page shows below a step's goals into plain text. Each function takes a play, and its lesson in the
 // language that the text should have.
-import { codedHtml, observationHtml } from '../../common/goal-note.ts';
+import { codedHtml, goalNoteHtml, observationHtml } from '../../common/goal-note.ts';
 import { findingHtml, obstacleParts, type offerAfter } from '../../common/step-message.ts';
 import { reportHtml } from '../../common/test-report.ts';
 import { isObstacle, type GuideFinding, type Obstacle } from '../../core/lesson/guide/finding.ts';
 import { openCheck, openGoal } from '../../core/lesson/guide/left-over.ts';
 import { checksOf, formatAction, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
+import type { CheckState } from '../../core/lesson/run/runner.ts';
 import { pageLanguageOf } from '../../core/locale/languages.ts';
 import { textsIn } from '../../languages/all.ts';
 import { problemText } from '../../languages/narration/problem-text.ts';
@@ -19,12 +20,13 @@ const textsOf = ({ language }: Lesson): ReturnType<typeof textsIn> => textsIn(pa
 function noteHtml(play: LessonPlay, lesson: Lesson, goal: number | undefined): string {
 	const { failure, runner } = play;
 	goal ??= failure?.goal ?? openGoal(play.lesson, runner.state.current, play.facts) ?? -1;
-	const { say = '', found } = play.goals[goal] ?? {};
+	const check: Partial<CheckState> = play.goals[goal] ?? {};
+	const { say = '', found } = check;
 	const item = checksOf(runner.step)[goal]?.else.findIndex((note) => note.say === say) ?? -1;
 	const own = checksOf(stepIn(lesson, play))[goal]?.else[item]?.say ?? say;
 	const texts = textsOf(lesson);
 	const report = failure?.goal === goal ? failure.report : undefined;
-	return reportHtml(report, observationHtml(found, texts.observations) || own, texts);
+	return reportHtml(report, goalNoteHtml(check, observationHtml(found, texts.observations), own), texts);
 }
 
 /** Returns a goal's note. By default, that's the goal whose test has failed, or else the first open one. */

@@ -13,7 +13,7 @@ import { guidedLessons } from '../guided.ts';
 import { appAnswers } from './app-answers.ts';
 import { isAboutLearner } from './false-ticks.ts';
 
-const PLAYS = process.env['PLAYS']?.split(',').map(Number) ?? [2, 3];
+const PLAYS = process.env['PLAYS']?.split(',').map(Number) ?? [2, 3, 16];
 const tally = {
 	detours: 0,
 	restores: 0,
@@ -23,7 +23,8 @@ const tally = {
 	ticks: 0,
 	claims: 0,
 	evidence: 0,
-	blocked: 0
+	blocked: 0,
+	insisted: 0
 };
 const unexplained: string[] = [];
 
@@ -70,6 +71,7 @@ test.each(lessons)('$id: the curious learner reaches the end', (lesson) => {
 		begin: (play) => checkTicks(play, falseTicks),
 		complete: (play) => checkApp(play, falseTicks)
 	});
+	tally.insisted += stops.promises.attempts[0];
 	tally.blocked += stops.blocked;
 	unexplained.push(...stops.unexplained);
 	tally.blames += blames;

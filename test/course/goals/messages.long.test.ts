@@ -133,6 +133,21 @@ test("a failed command is about its error, and not about an earlier step's detou
 	expect([message?.kind, isErrorRule(message?.rule)]).toEqual(['note', true]);
 });
 
+test("a right deploy isn't blamed while its update is still running", () => {
+	const play = playAt('ship-updates/rollback');
+	const deploy = (edit: string): string[] => [
+		`mgr1$ sed -i '${edit}' compose.yaml`,
+		'mgr1$ docker stack deploy -c compose.yaml shop'
+	];
+	messageAfter(play, ...deploy('s/web:v3/web:v4/'), 60);
+	messageAfter(
+		play,
+		...deploy('s/web:v4/web:v3/; s/^        order: start-first/&\\n        failure_action: rollback/')
+	);
+	expect(isObstacle(messageAfter(play, ...deploy('s/web:v3/web:v4/')))).toBe(false);
+	expect(play.goals[0]!.passed).toBe(true);
+});
+
 test('a node that has left is offered the command that joins it again', () => {
 	expect(messageAfter(playAt('deep-dive-scale/even'), 'wrk1$ docker swarm leave')).toMatchObject({
 		repair: { node: 'wrk1', text: expect.stringContaining('docker swarm join') as unknown }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { observationHtml } from '../../../src/common/goal-note.ts';
+import { goalNoteHtml, observationHtml } from '../../../src/common/goal-note.ts';
 import { checksOf, predictionsOf, type Action, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
 import type { StepState } from '../../../src/core/lesson/run/runner.ts';
 import { seemsDone } from '../../../src/core/lesson/run/step-state.ts';
@@ -61,7 +61,9 @@ function follow(lesson: Lesson, play: LessonPlay, line: string): void {
 			.filter(({ test }, i) => !test && state.checks[i]!.passed === passed)
 			.map(({ goal }) => htmlToText(goal))
 			.join('\n');
-	const said = state.checks.map(({ say, found }) => htmlToText(observationHtml(found, observations) || say)).join('\n');
+	const said = state.checks
+		.map((check) => htmlToText(goalNoteHtml(check, observationHtml(check.found, observations), check.say)))
+		.join('\n');
 	const [first = '', ...words] = line.replace(/^# /, '').split(' ');
 	const text = words.join(' ');
 	const act = (action: Action): void => {

@@ -10,7 +10,7 @@ import { isFailure, type Work } from './work.ts';
 /** Matches the lines that come with an error, but don't say what it is: pointers to help, warnings and progress. */
 const NOISE =
 	/^(?:(?:Run|See|Try) '.*help|curl: try '|Since --detach|In a future release|Ignoring |WARN|overall progress|verify: |\d+\/\d+: |#\d+ |-+$|$)/;
-const SOUNDS_LIKE_ERROR = /error|fail|invalid|unknown|denied|refused|cannot|can't|could not|no such|not found/i;
+const SOUNDS_LIKE_ERROR = /error(?!s,)|fail|invalid|unknown|denied|refused|cannot|can't|could not|no such|not found/i;
 /** Matches what Docker's layers put in front of every error. */
 const BOILERPLATE = /(?:docker: )?Error response from daemon: |rpc error: code = \w+ desc = /g;
 

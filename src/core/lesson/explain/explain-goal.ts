@@ -3,6 +3,7 @@ import type { CommandView } from '../../view/cluster.ts';
 import type { CheckResult } from '../expressions/evaluate.ts';
 import { ERROR_RULES, SLIP_RULES } from '../guide/ranking.ts';
 import type { LessonRunner } from '../run/runner.ts';
+import { onlyLooks } from '../script/command-effects.ts';
 import type { Disks } from './attempt.ts';
 import { explainsError, trackNote } from './errors.ts';
 import { goalFacts, ruleOf } from './goal-facts.ts';
@@ -13,13 +14,13 @@ import { workIn, type Work } from './work.ts';
 
 /** Replaces these fields of the goal's state. A field that's set to undefined is cleared. */
 export type Explanation = {
-	[Key in 'found' | 'rule' | 'falsePart' | 'noteKind' | 'waitsUntil']?: CheckResult[Key] | undefined;
+	[Key in 'found' | 'rule' | 'keepsNote' | 'falsePart' | 'noteKind' | 'waitsUntil']?: CheckResult[Key] | undefined;
 };
 
 /** Explains a goal of the runner's current step. Says nothing until the learner has tried to reach it. */
 export function explainGoal(runner: LessonRunner, goal: number, disks?: Disks): Explanation {
 	const state = runner.state.steps[runner.state.current]!;
-	const { note, say, waitsUntil } = state.checks[goal]!;
+	const { note, say, noteKind, waitsUntil } = state.checks[goal]!;
 	const noteAt = trackNote(state, goal, runner.sim.now);
 	const work = workIn(runner, goal, disks);
 	const isRepeated = (state.attempts ?? 0) >= 2 && (note === undefined || say !== '');
@@ -37,12 +38,26 @@ export function explainGoal(runner: LessonRunner, goal: number, disks?: Disks): 
 	};
 	if (work.failed || work.unanswered) {
 		if (explainsError(work, state.checks[goal]!, noteAt)) return { rule: 'noteOnError', ...beside() };
+		// A request changes nothing, so a note about the cluster still holds, and may say why it has failed.
+		if (
+			isRequest(work) &&
+			say !== '' &&
+			work.check.else[note!]?.when &&
+			noteKind !== 'waiting' &&
+			noteKind !== 'restart'
+		)
+			return { ...firstOf(['requestFailed', 'commandFailed']), keepsNote: true, noteKind, waitsUntil: undefined };
 		return { ...firstOf(ERROR_RULES.filter((rule) => rule !== 'noteOnError')), waitsUntil: undefined };
 	}
 	if (note !== undefined) return beside();
 	if (waitsUntil || (!work.isTried && work.commands.length === 0)) return {};
 	return firstOf(SLIP_RULES) ?? bestFact(work);
 }
+
+const isRequest = ({ failed, view }: Work): boolean =>
+	!failed ||
+	onlyLooks(failed.line) ||
+	(!failed.hasWritten && view.journeys.recent.some(({ by, seq }) => by === 'command' && seq > failed.seq));
 
 function bestFact(work: Work): Explanation {
 	const facts = goalFacts(work);

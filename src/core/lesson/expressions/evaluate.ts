@@ -93,6 +93,8 @@ export interface CheckResult {
 	note?: number;
 	/** What the engine has seen. It takes the place of `say`. Only a step's first open goal has it. */
 	found?: Observation;
+	/** True if `say` still follows `found`, which is then about a failed request. */
+	keepsNote?: true;
 	/** The rule that `found`, or else `say`, comes from. */
 	rule?: Rule;
 	/** A false part of the goal, for a learner whom `found` or `say` hasn't helped. It never repeats `found`. */

@@ -87,12 +87,14 @@ export function* findingsIn(situation: Situation): Generator<GuideFinding, undef
 		const isNotesTurn = rule === (waitsForObstacle ? 'note' : spoken);
 		const message = isNotesTurn ? noteIn(situation) : PAGE_RULES[rule]?.(situation);
 		if (!message || (waitsForObstacle && !isNotesTurn && !isObstacle(message))) continue;
-		const canRepeat = isObstacle(message) || ['note', 'inVain', 'hint', 'open', 'test'].includes(message.kind);
+		const hasSurvived = isObstacle(message)
+			? diagnosis?.hasTriedAgain(message)
+			: ['note', 'inVain', 'hint', 'open', 'test'].includes(message.kind) && isRepeated(situation);
 		yield {
 			...message,
 			rule: isNotesTurn ? spoken! : rule,
 			...(hasError && isObstacle(message) && { hasError }),
-			...(canRepeat && isRepeated(situation) && { isRepeated: true })
+			...(hasSurvived && { isRepeated: true })
 		};
 	}
 }

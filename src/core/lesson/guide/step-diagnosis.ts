@@ -74,6 +74,12 @@ export class StepDiagnosis {
 		return this.isCurrent ? (this.state.repeats ?? 0) : 0;
 	}
 
+	/** Returns true if an obstacle has survived further attempts. The goal's note, which it hides, may have changed. */
+	hasTriedAgain({ blame }: Obstacle): boolean {
+		const since = blame?.input.t ?? Infinity;
+		return this.repeats > 0 || this.actions().filter((one) => one.t > since && mayChange(one)).length > 1;
+	}
+
 	/** Returns true if the learner's last command is one of a solution's, so that there's nothing to correct in it. */
 	isLastPlanned(): boolean {
 		const last = this.actions().findLast(({ command }) => command?.code);

@@ -7,6 +7,9 @@ import { isSameCommand } from '../script/same-command.ts';
 /** The pause after which another save counts as another attempt, in virtual ms. The editor saves while you type. */
 const EDIT_PAUSE_MS = 10_000;
 
+/** Returns true for a Docker command that doesn't just look. One such as `docker stack rm typo` succeeds without a trace. */
+const isMeantToChange = (line: string): boolean => /^docker \w+ (?:rm|remove|prune|deploy|up|down)\b/.test(line);
+
 /** Counts the attempts at one step, and how many of them each note has survived. */
 export class Repeats {
 	attempts = 0;
@@ -32,7 +35,7 @@ export class Repeats {
 		const isOwn = (action: Action): boolean => action.type === 'command' && isSameCommand(line, action.text);
 		if (code === 0 && this.isOnTheWay(isOwn)) return;
 		const isAskedFor = readsField(goal, 'programs', 'commands') || callsFunction(goal, 'ran', 'printed');
-		const isTry = hasRequested ? readsField(goal, 'requests') : code || hasActed;
+		const isTry = hasRequested ? readsField(goal, 'requests') : code || hasActed || isMeantToChange(line);
 		if (hasWritten || isTry || isAskedFor || solutionOf(this.step).some(isOwn)) this.add();
 	}
 

@@ -44,4 +44,4 @@ export function firstOpenGoal(step: Step, { checks }: StepState): number | undef
 
 /** Identifies what a goal's message says, whoever wrote it. Returns '' if there is no message. */
 export const noteKey = (check: CheckState | undefined): string =>
-	check?.found ? JSON.stringify(check.found) : (check?.say ?? '');
+	check?.found ? JSON.stringify([check.found, check.keepsNote && check.say]) : (check?.say ?? '');

@@ -1,7 +1,7 @@
 // Words a step's message, for the box of goals, the phone's folded note and screen readers.
 import { pageLanguageOf } from '../../../../core/locale/languages.ts';
 import { directionOf } from '../../../../core/locale/language-tags.ts';
-import { observationHtml } from '../../../../common/goal-note.ts';
+import { goalNoteHtml, observationHtml } from '../../../../common/goal-note.ts';
 import { findingHtml, offerAfter } from '../../../../common/step-message.ts';
 import type { Observation } from '../../../../core/lesson/explain/observation.ts';
 import type { GuideFinding } from '../../../../core/lesson/guide/finding.ts';
@@ -21,9 +21,9 @@ const foundHtml = (found: Observation | undefined, { language }: Lesson): string
 export function noteHtml({ lesson, guide }: LessonNavigator): string {
 	if (!lesson || !guide.openGoal) return '';
 	const { goal, check } = guide.openGoal;
-	if (check.found) return foundHtml(check.found, lesson);
 	const note = checksOf(guide.step)[goal]!.else[check.note ?? -1]?.say ?? check.say;
-	return note && `<span lang="${lesson.language}" dir="${directionOf(lesson.language)}">${note}</span>`;
+	const own = note && `<span lang="${lesson.language}" dir="${directionOf(lesson.language)}">${note}</span>`;
+	return goalNoteHtml(check, foundHtml(check.found, lesson), own);
 }
 
 export function messageHtml(
