@@ -197,6 +197,8 @@ export class CuriousLearner extends PageReader<TerminalPlay> {
 			this.act(actions);
 			this.waitAsTold();
 			if (this.canLeave() || this.finding()?.kind === 'onPath') return;
+			// A long first attempt can be several, after which the page has already added all that it has.
+			if (messages.length === 0 && this.finding()?.isRepeated) return;
 			messages.push(this.message());
 		}
 		this.promises.attempts[0]++;

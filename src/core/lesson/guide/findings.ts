@@ -87,14 +87,11 @@ export function* findingsIn(situation: Situation): Generator<GuideFinding, undef
 		const isNotesTurn = rule === (waitsForObstacle ? 'note' : spoken);
 		const message = isNotesTurn ? noteIn(situation) : PAGE_RULES[rule]?.(situation);
 		if (!message || (waitsForObstacle && !isNotesTurn && !isObstacle(message))) continue;
-		const hasSurvived = isObstacle(message)
-			? diagnosis?.hasTriedAgain(message)
-			: ['note', 'inVain', 'hint', 'open', 'test'].includes(message.kind) && isRepeated(situation);
 		yield {
 			...message,
 			rule: isNotesTurn ? spoken! : rule,
 			...(hasError && isObstacle(message) && { hasError }),
-			...(hasSurvived && { isRepeated: true })
+			...(hasSurvived(message, situation) && { isRepeated: true })
 		};
 	}
 }
@@ -114,6 +111,13 @@ function hasNote(situation: Situation): boolean {
 	const { open, isTried, diagnosis } = situation;
 	if (!isTried || !open?.check.rule || isMisled(situation)) return false;
 	return open.check.noteKind !== 'restart' || !diagnosis?.canTry();
+}
+
+function hasSurvived(message: Message, situation: Situation): boolean {
+	const { diagnosis } = situation;
+	if (isObstacle(message) || message.kind === 'test')
+		return !!diagnosis?.hasTriedAgain(isObstacle(message) ? message.blame : undefined);
+	return ['note', 'inVain', 'hint', 'open'].includes(message.kind) && isRepeated(situation);
 }
 
 /** Returns true if the learner has tried again, that has had its effect, and the note is the same. */

@@ -74,8 +74,8 @@ export class StepDiagnosis {
 		return this.isCurrent ? (this.state.repeats ?? 0) : 0;
 	}
 
-	/** Returns true if an obstacle has survived further attempts. The goal's note, which it hides, may have changed. */
-	hasTriedAgain({ blame }: Obstacle): boolean {
+	/** Returns true if an obstacle or a failed test has survived further attempts. The note that it hides may have changed. */
+	hasTriedAgain(blame: Blame | undefined): boolean {
 		const since = blame?.input.t ?? Infinity;
 		return this.repeats > 0 || this.actions().filter((one) => one.t > since && mayChange(one)).length > 1;
 	}
