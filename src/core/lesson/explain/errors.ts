@@ -16,7 +16,7 @@ const BOILERPLATE = /(?:docker: )?Error response from daemon: |rpc error: code =
 
 /** Returns the line of a program's output that says why it has failed. */
 export function errorLine(output: string): string | undefined {
-	const [beforeUsage = ''] = screenText(output.slice(-4000)).split(/^\s*usage:/im);
+	const [beforeUsage = ''] = screenText(output.slice(-4000)).split(/^ *usage:/im);
 	const lines = beforeUsage.split('\n').flatMap((line) => (NOISE.test(line.trim()) ? [] : line.trim()));
 	const at = lines.findLastIndex((line) => SOUNDS_LIKE_ERROR.test(line));
 	// A program can still explain its error afterwards, as Docker does after "error(s):".

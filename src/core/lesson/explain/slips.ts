@@ -2,12 +2,12 @@
 import type { ERROR_RULES, SLIP_RULES } from '../guide/ranking.ts';
 import { commandFailed, requestFailed } from './errors.ts';
 import type { Observation } from './observation.ts';
-import * as commandLine from './slips/command-line.ts';
-import * as composeHabits from './slips/compose-habits.ts';
-import * as joining from './slips/joining.ts';
-import * as machines from './slips/machines.ts';
-import * as names from './slips/names.ts';
-import * as ports from './slips/ports.ts';
+import { optionAfterRunImage, optionAfterServiceImage, splitConstraint } from './slips/command-line.ts';
+import { quotedEnv, unreadEnv } from './slips/compose-habits.ts';
+import { joinOnMember, joinPending, straySwarm, wrongToken } from './slips/joining.ts';
+import { notManager, unreachedContainer, wrongMachine } from './slips/machines.ts';
+import { wrongName, wrongPush, wrongStack, wrongTag } from './slips/names.ts';
+import { swappedContainerPorts, swappedServicePorts } from './slips/ports.ts';
 import { notDeployed } from './slips/stack-files.ts';
 import type { Work } from './work.ts';
 
@@ -21,11 +21,16 @@ const ifFailed =
 		work.failure?.name === program ? recognise(work) : undefined;
 
 export const RECOGNISERS: Readonly<Record<Name, Recogniser>> = {
-	...{ ...commandLine, ...composeHabits, ...joining, ...machines, ...names, ...ports },
+	...{ optionAfterRunImage, optionAfterServiceImage, splitConstraint },
+	...{ quotedEnv, unreadEnv },
+	...{ joinOnMember, joinPending, straySwarm, wrongToken },
+	...{ notManager, unreachedContainer, wrongMachine },
+	...{ wrongName, wrongPush, wrongStack, wrongTag },
+	...{ swappedContainerPorts, swappedServicePorts },
 	...{ notDeployed, requestFailed, commandFailed },
-	joinTimedOut: ifFailed('docker swarm join', joining.joinPending),
-	failedOnWrongMachine: machines.wrongMachine,
-	failedRunOption: ifFailed('docker run', commandLine.optionAfterRunImage),
-	failedPush: ifFailed('docker push', names.wrongPush),
-	failedWithoutEnv: ifFailed('docker stack deploy', composeHabits.unreadEnv)
+	joinTimedOut: ifFailed('docker swarm join', joinPending),
+	failedOnWrongMachine: wrongMachine,
+	failedRunOption: ifFailed('docker run', optionAfterRunImage),
+	failedPush: ifFailed('docker push', wrongPush),
+	failedWithoutEnv: ifFailed('docker stack deploy', unreadEnv)
 };

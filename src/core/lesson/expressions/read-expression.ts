@@ -4,7 +4,7 @@ import { ExpressionLimitError, STRING_LITERAL } from './limits.ts';
 import { expandDefinitions, type Definitions } from './definitions.ts';
 import { impossiblePart } from './impossible.ts';
 import { parseExpression } from './parse-expression.ts';
-import { callsFunction, readsField } from './reads.ts';
+import { callsFunction } from './reads.ts';
 import { rethrowBug } from '../../sim/invariant.ts';
 import { memoized } from '../../sim/memo.ts';
 

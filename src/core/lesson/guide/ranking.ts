@@ -82,8 +82,6 @@ export type Rule = (typeof RANKING)[number];
 
 export const isErrorRule = (rule: Rule | undefined): boolean => ERROR_RULES.some((one) => one === rule);
 
-export const isFactRule = (rule: Rule | undefined): boolean => FACT_RULES.some((one) => one === rule);
-
 /** Returns true for a rule about one particular mistake, which then stands in for a diagnosis. */
 export const namesMistake = (rule: Rule | undefined): boolean =>
 	rule === 'note' || isErrorRule(rule) || SLIP_RULES.some((one) => one === rule);
