@@ -16,7 +16,7 @@
 	import { useNarrow } from '../narrow.ts';
 	import { TESTING } from '../lazy.ts';
 	import Message from './Message.svelte';
-	import { messageHtml } from './message-html.ts';
+	import { messageHtml, moreHelp } from './message-html.ts';
 
 	interface Props {
 		session: Session;
@@ -88,6 +88,7 @@
 	let note = $derived(
 		isAboutGoal(finding) && finding?.kind !== 'countdown' ? messageHtml(finding, session, lessonNav, t) : ''
 	);
+	let more = $derived(moreHelp(finding, session, { lessonNav, workspace }));
 	let scene = $derived(`${guide.step.id} ${urgent} ${isFinished}`);
 	/** The scene in which the learner has opened or closed the list. */
 	let toggledIn = $state<string>();
@@ -121,7 +122,13 @@
 	</div>
 {:else if !isOpen && note !== ''}
 	<!-- The goal's line opens the same note for keyboards and screen readers. -->
-	<div class="folded-note" aria-hidden="true" onclick={toggle}>{@html note}</div>
+	<div class="folded-note" aria-hidden="true" onclick={toggle}>
+		{@html note}
+		{#if more}
+			<br />{@html more.html}
+			{#if more.offer !== 'stuck'}<u>{more.offer === 'compare' ? t.compare : settings.t.step.hint}</u>{/if}
+		{/if}
+	</div>
 {/if}
 {#if hasList}
 	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
