@@ -84,7 +84,7 @@ export class StepHelp {
 				return forecasts.runs;
 			},
 			verdictOf(trial) {
-				if (!forecasts.verdictOf(trial)) wanted.trial = trial;
+				if (!forecasts.verdictOf(trial)) wanted.trial ??= trial;
 				return forecasts.verdictOf(trial);
 			}
 		};

@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { goalsInFront } from '../../../src/app/course/lesson/goals/goals-in-front.ts';
 import { CuriousLearner } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import { TerminalPlay } from '../../../src/cli/lessons/curious/terminal-play.ts';
+import { situationOf } from '../../../src/cli/lessons/situation.ts';
 import { allowsNextCard, isObstacle, type GuideFinding } from '../../../src/core/lesson/guide/finding.ts';
+import { firstFinding } from '../../../src/core/lesson/guide/findings.ts';
 import { leftOver } from '../../../src/core/lesson/guide/left-over.ts';
 import { isErrorRule } from '../../../src/core/lesson/guide/ranking.ts';
 import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
@@ -146,6 +148,17 @@ test("a right deploy isn't blamed while its update is still running", () => {
 	);
 	expect(isObstacle(messageAfter(play, ...deploy('s/web:v3/web:v4/')))).toBe(false);
 	expect(play.goals[0]!.passed).toBe(true);
+});
+
+test('a way back stays while the trial for a broken invariant is still running', () => {
+	const play = playAt('first-swarm/scale');
+	play.type([actionOf('mgr1$ docker service rm web'), actionOf(30)]);
+	const situation = situationOf(play, {
+		isInVain: false,
+		runs: () => undefined,
+		verdictOf: ({ invariant }) => (invariant === undefined ? { is: 'repaired', repair: 0, isBlocked: true } : undefined)
+	});
+	expect(firstFinding(situation)).toMatchObject({ kind: 'broken', repair: { node: 'mgr1' } });
 });
 
 test('a node that has left is offered the command that joins it again', () => {

@@ -106,7 +106,9 @@ export class StepDiagnosis {
 		const suspects = newestFirst(actions.map(({ t }) => t));
 		const repairable = this.damage().filter((one) => suspects.includes(one.cause.t) && isInDoubt(lesson, one));
 		const verdict = this.verdictOf({ suspects, invariant, mayRestart: true }, repairable);
-		if (verdict?.is !== 'guilty') return verdict?.wayOut ?? {};
+		// The damage may have been reported before the invariant broke. Its way out stays until this trial has finished.
+		if (!verdict) return (this.canTry() && this.tryBlocking()) || {};
+		if (verdict.is !== 'guilty') return verdict.wayOut ?? {};
 		const undone = actions.filter(({ t }) => t >= verdict.backTo && t <= suspects[verdict.suspect]!);
 		// The lesson's own command may only have brought an earlier mistake's damage to light.
 		const mistake = undone.findLast((one) => !isInSolution(lesson, one));
@@ -125,10 +127,12 @@ export class StepDiagnosis {
 
 	/** Finds damage to something that the step is about. */
 	blockingDamage(): Obstacle | undefined {
-		if (!this.canGoBack() || !this.isOpen()) return undefined;
-		const damages = this.unintended().filter(this.isRelevant).filter(this.isInSubject);
-		const wayOut = this.tryDamage(damages, { mayRestart: true });
+		const wayOut = this.canGoBack() && this.isOpen() ? this.tryBlocking() : undefined;
 		return wayOut && { kind: 'blocking', ...wayOut };
+	}
+
+	private tryBlocking(): WayOut | undefined {
+		return this.tryDamage(this.unintended().filter(this.isRelevant).filter(this.isInSubject), { mayRestart: true });
 	}
 
 	/** Finds older or less obvious damage, once the learner has nothing left to try. It takes a trial's proof. */
