@@ -1,6 +1,6 @@
 import { milestonesIn, type Milestone, type TracedFacts } from '../../core/lesson/guide/learner-actions.ts';
 import { attachRunner } from '../../core/lesson/run/attach-runner.ts';
-import { explainGoal } from '../../core/lesson/explain/explain-goal.ts';
+import { explainGoal, onlyLooks } from '../../core/lesson/explain/explain-goal.ts';
 import { readClueValues } from '../../core/lesson/incident/clues.ts';
 import type { Clue } from '../../core/lesson/incident/incident.ts';
 import { playHistory } from '../../core/lesson/incident/automatic-actions.ts';
@@ -40,6 +40,7 @@ export class LessonPlay {
 		this.machines = new WorldMachines(this.world, commandLimitMs);
 		this.runner = attachRunner(this.world, lesson);
 		this.runner.explain = (goal) => explainGoal(this.runner, goal, this.world);
+		this.runner.onlyLooks = onlyLooks;
 		this.world.sim.runUntil(recording.end);
 		if (recording.inputs.length === 0) playNow(this.machines.wait(0));
 	}

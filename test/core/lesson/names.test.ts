@@ -13,6 +13,7 @@ import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts'
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { isOfferedIn, isPuzzle, secrecyOf } from '../../../src/core/lesson/puzzle.ts';
 import { parseCommand } from '../../../src/core/lesson/script/parse-command.ts';
+import { needsManager } from '../../../src/core/view/needs-manager.ts';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```\n'].join('\n');
 const goal = (that: string): string => fence('check', 'goal: G', `that: "${that}"`);
@@ -68,8 +69,9 @@ test.each([
 	['docker container run -u 1 alpine ls -l', 'docker run', ['alpine', 'ls', '-l'], { '--user': ['1'] }, false],
 	['docker exec -it {{container web.1}} sh', 'docker exec', ['$container', 'sh'], { '--tty': ['true'] }, false],
 	['docker stack config -c a.yaml', 'docker stack config', [], {}, false]
-])('%s is parsed as Docker would', (line, name, operands, options, needsManager) => {
-	expect(parseCommand(line)).toMatchObject([{ name, operands, options, needsManager }]);
+])('%s is parsed as Docker would', (line, name, operands, options, isForManagers) => {
+	expect(parseCommand(line)).toMatchObject([{ name, operands, options }]);
+	expect(needsManager(name)).toBe(isForManagers);
 });
 
 describe('the lint', () => {

@@ -1,4 +1,4 @@
-import type { explainGoal } from '../../../core/lesson/explain/explain-goal.ts';
+import type * as Explanations from '../../../core/lesson/explain/explain-goal.ts';
 import { LostFiles } from '../../../core/lesson/guide/lost-files.ts';
 import { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { Files } from '../../../core/sim/fs/files.ts';
@@ -29,11 +29,11 @@ export async function loadWorldFactory({
 	const watch = lesson?.goalFiles && (await withRetry(() => import('../../../core/lesson/files/file-watch.ts')));
 	const keepTracker =
 		lesson?.incident && (await withRetry(() => import('../../../core/lesson/incident/keep-tracker.ts')));
-	let explain: typeof explainGoal | undefined;
+	let explain: typeof Explanations | undefined;
 	// The explanations import most of `rest`, so they'd delay the first answer if they loaded earlier.
 	const loadExplanations = (): Promise<unknown> =>
 		withRetry(() => import('../../../core/lesson/explain/explain-goal.ts'))
-			.then((module) => (explain = module.explainGoal))
+			.then((module) => (explain = module))
 			// The lesson's own notes still work without them.
 			.catch(() => {});
 	await needed;
@@ -60,7 +60,8 @@ export async function loadWorldFactory({
 				watch?.watchFiles(lesson, world, filesOf)
 			);
 			runner.lostFiles = new LostFiles(world, lesson, filesOf);
-			runner.explain = (goal) => explain?.(runner, goal, world) ?? {};
+			runner.explain = (goal) => explain?.explainGoal(runner, goal, world) ?? {};
+			runner.onlyLooks = (line) => explain?.onlyLooks(line);
 			if (!explain)
 				void afterFirstCommand(world, preloading)
 					.then(loadExplanations)

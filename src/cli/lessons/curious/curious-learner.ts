@@ -46,7 +46,7 @@ export interface CuriousReport {
 /** How often the learner goes back within one step before we assume that they're going in circles. */
 const MAX_RESTORES = 4;
 /** How often the learner goes through a step's solution again before they give up. */
-const MAX_RETRIES = 2;
+const MAX_RETRIES = 3;
 
 interface Observer {
 	/** Called with each simulation before the learner acts in it. */

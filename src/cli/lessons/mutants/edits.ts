@@ -1,11 +1,12 @@
 // Generates mutants by changing, reordering or omitting a solution's commands.
 import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
 import { parseCommand } from '../../../core/lesson/script/parse-command.ts';
+import { needsManager } from '../../../core/view/needs-manager.ts';
 import type { Mutant, Solved } from './mutant.ts';
 
 /** Returns true for a cluster-wide command, whose effect doesn't depend on the machine that runs it. */
 const worksAnywhere = (line: string): boolean =>
-	parseCommand(line).some(({ name, needsManager }) => needsManager || name === 'fault' || name === 'visitors');
+	parseCommand(line).some(({ name }) => needsManager(name) || name === 'fault' || name === 'visitors');
 const OPPOSITES = [
 	['worker', 'manager'],
 	['start-first', 'stop-first'],

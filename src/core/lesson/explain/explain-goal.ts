@@ -12,6 +12,8 @@ import type { Observation } from './observation.ts';
 import { RECOGNISERS } from './slips.ts';
 import { workIn, type Work } from './work.ts';
 
+export { onlyLooks };
+
 /** Replaces these fields of the goal's state. A field that's set to undefined is cleared. */
 export type Explanation = {
 	[Key in 'found' | 'rule' | 'keepsNote' | 'falsePart' | 'noteKind' | 'waitsUntil']?: CheckResult[Key] | undefined;

@@ -122,7 +122,7 @@ function hasSurvived(message: Message, situation: Situation): boolean {
 
 /** Returns true if the learner has tried again, that has had its effect, and the note is the same. */
 function isRepeated({ open, diagnosis, isInVain = false, isUnderWay = false }: Situation): boolean {
-	if (!diagnosis?.repeats || diagnosis.isOnPath()) return false;
+	if (!diagnosis?.repeats || (diagnosis.isOnPath() && diagnosis.nextCard())) return false;
 	return isInVain || !(isUnderWay || open?.check.noteKind === 'waiting' || open?.check.waitsUntil);
 }
 

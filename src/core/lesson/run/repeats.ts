@@ -7,9 +7,6 @@ import { isSameCommand } from '../script/same-command.ts';
 /** The pause after which another save counts as another attempt, in virtual ms. The editor saves while you type. */
 const EDIT_PAUSE_MS = 10_000;
 
-/** Returns true for a Docker command that doesn't just look. One such as `docker stack rm typo` succeeds without a trace. */
-const isMeantToChange = (line: string): boolean => /^docker \w+ (?:rm|remove|prune|deploy|up|down)\b/.test(line);
-
 /** Counts the attempts at one step, and how many of them each note has survived. */
 export class Repeats {
 	attempts = 0;
@@ -26,8 +23,11 @@ export class Repeats {
 		this.ahead = solutionOf(step).filter(({ type }) => type === 'command' || type === 'fault');
 	}
 
-	/** @param goal the open goal. Looking and sending requests are only attempts if it's about them. */
-	addCommand({ line, code, hasWritten, hasActed }: CommandView, goal: Reader = {}): void {
+	/**
+	 * @param isMeantToChange true if the command doesn't just look. It can succeed without any effect, as `docker stack rm typo` does.
+	 * @param goal the open goal. Looking and sending requests are only attempts if it's about them.
+	 */
+	addCommand({ line, at, code, hasWritten, hasActed }: CommandView, isMeantToChange: boolean, goal: Reader = {}): void {
 		const { hasRequested } = this;
 		this.hasRequested = false;
 		// A typed fault is counted by `addFault`.
@@ -35,7 +35,8 @@ export class Repeats {
 		const isOwn = (action: Action): boolean => action.type === 'command' && isSameCommand(line, action.text);
 		if (code === 0 && this.isOnTheWay(isOwn)) return;
 		const isAskedFor = readsField(goal, 'programs', 'commands') || callsFunction(goal, 'ran', 'printed');
-		const isTry = hasRequested ? readsField(goal, 'requests') : code || hasActed || isMeantToChange(line);
+		const hasEdited = this.editedAt >= at && this.editedAt < Infinity;
+		const isTry = hasRequested ? readsField(goal, 'requests') : code || hasActed || (isMeantToChange && !hasEdited);
 		if (hasWritten || isTry || isAskedFor || solutionOf(this.step).some(isOwn)) this.add();
 	}
 

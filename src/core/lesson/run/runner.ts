@@ -128,6 +128,8 @@ export class LessonRunner {
 	lostFiles: LostFiles | undefined;
 	/** Explains the open goal, in place of its note or beside it. Only set where somebody reads the result. */
 	explain: ((goal: number) => Explanation) | undefined;
+	/** Returns true if a command line can't change anything. It needs the shell's parser, so it comes with `explain`. */
+	onlyLooks: ((line: string) => boolean | undefined) | undefined;
 	/** Records what the learner did in each step. */
 	private readonly evidence: Evidence;
 	/** Only set if the lesson has invariants. */
@@ -357,7 +359,7 @@ export class LessonRunner {
 		if (event.type === 'fault') repeats.addFault(event.text);
 		else if (event.type === 'command.end') {
 			const command = this.view.commands.findLast(({ id }) => id === event.id);
-			if (command) repeats.addCommand(command, goal());
+			if (command) repeats.addCommand(command, this.onlyLooks?.(command.line) === false, goal());
 		} else if (event.type === 'journey' && event.count > 0 && (event.by === 'browser' || event.by === 'command')) {
 			repeats.addRequest(event.by === 'browser', goal());
 			if (event.by === 'command') return;

@@ -1,7 +1,6 @@
 // Reads a command that hasn't run, with the shell's parser and Docker's own table of options.
 import { COMMANDS, type CommandSyntax } from '../../redaction/docker-syntax.ts';
 import { memoized } from '../../sim/memo.ts';
-import { needsManager } from '../../view/needs-manager.ts';
 import { dockerCommand } from '../snapshot/programs.ts';
 import { programsIn } from './command-effects.ts';
 import { PLACEHOLDER } from './placeholders.ts';
@@ -18,7 +17,6 @@ export interface ParsedProgram {
 	 * The table has neither `docker compose` nor other programs, so their options count as switches, unless they have `=`.
 	 */
 	options: Readonly<Partial<Record<string, readonly string[]>>>;
-	needsManager: boolean;
 }
 
 /**
@@ -42,7 +40,7 @@ export function parseProgram({ name: written, args }: Pick<ParsedProgram, 'name'
 		else if (word === '--') operands.push(...rest.splice(0));
 		else operands.push(word, ...(syntax?.interspersed === false ? rest.splice(0) : []));
 	}
-	return { name, args, operands, options, needsManager: needsManager(name) };
+	return { name, args, operands, options };
 }
 
 /** Reads a word such as `--name=web` or `-dp80:80`. If the option's value is the next word, takes it from `rest`. */

@@ -25,7 +25,7 @@ export function notManager({ failed, failure, now, cards }: Work): Slip | undefi
 	if (cards.some((card) => card.machine === machine && !card.isMeantToFail && typed.includes(card.name)))
 		return undefined;
 	const names = [
-		...cards.filter((card) => card.needsManager).map((card) => card.machine),
+		...cards.filter((card) => needsManager(card.name)).map((card) => card.machine),
 		...Object.keys(now.machines)
 	];
 	const manager = names.find((name) => now.machines[name]?.manager && now.machines[name].up);
