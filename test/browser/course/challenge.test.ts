@@ -21,12 +21,13 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 	// Don't remove redis, because the page would soon replace the test's result with an offer to go back.
 	await run(`${DEPLOY}; docker service update -d --network-rm staff_default staff_redis`);
 	await page.evaluate(() => window.swarmlab.speed(10));
-	await goals.getByText('To take a vote on port 8091').waitFor();
+	await goals.getByText('The request from mgr1 got status 500.').waitFor();
 	await page.evaluate(() => window.swarmlab.speed(1));
 	expect(await finished.count()).toBe(0);
 	await site.picture(page, 'challenge/failed');
 
-	await goals.getByText('The request from mgr1 got status 500.').waitFor();
+	// The lesson's note is about a missing service, which isn't the cause here.
+	expect(await goals.textContent()).not.toContain('needs both services');
 	await press(testing.show.inspect);
 	await goals.getByText(testing.copy).waitFor();
 	await page.locator('#time-status', { hasText: words.live.paused }).waitFor();
