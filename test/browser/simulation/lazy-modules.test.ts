@@ -54,6 +54,8 @@ describe("the worker's lazy modules", () => {
 				'goal-facts',
 				'lesson-error',
 				'lists',
+				'reading-programs',
+				'screen-text',
 				'services',
 				'tree',
 				'visitors-args'
