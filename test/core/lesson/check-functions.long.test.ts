@@ -120,7 +120,7 @@ describe('functions', () => {
 		const { play, run, goal, expectTrue } = started('servedFor(10, 81)');
 		run('visitors 81');
 		run('sleep 15');
-		expect(goal()).toEqual({ passed: false, say: '', found: { kind: 'visitorsFailing' } });
+		expect(goal()).toEqual({ passed: false, say: '', rule: 'look', found: { kind: 'visitorsFailing' } });
 		run('docker service create -d --name other -p 81:80 nginx:alpine');
 		expect(play.until(() => goal().waitsUntil !== undefined, 30_000)).toBe(true);
 		const { waitsUntil } = goal();
