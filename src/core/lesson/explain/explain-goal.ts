@@ -23,6 +23,8 @@ export type Explanation = {
 export function explainGoal(runner: LessonRunner, goal: number, disks?: Disks): Explanation {
 	const state = runner.state.steps[runner.state.current]!;
 	const { note, say, noteKind, waitsUntil } = state.checks[goal]!;
+	// A goal that has exceeded a limit says so without a note. Each of its parts would run into the limit again.
+	if (say !== '' && note === undefined) return {};
 	const noteAt = trackNote(state, goal, runner.sim.now);
 	const work = workIn(runner, goal, disks);
 	const isRepeated = (state.attempts ?? 0) >= 2 && (note === undefined || say !== '');
