@@ -119,10 +119,10 @@ export const RAFT_CLAIMS: Claim[] = [
 			real.manager(name)!.raft.leaderMachine === leader && real.world.net.canReach(leader, name);
 		return real.leaders.includes(leader) && followers(real).some(hears);
 	}),
-	claim('timer', /^(?:Election timers: \w+\|)?(?:no heartbeat:|asks again in) (\d+) s$/, (real, [left]) =>
-		followers(real).some((name) => {
-			const timer = real.events('raft.timer').findLast(({ where }) => where === name);
-			return timer && secondsUntil(real, timer.t + timer.timeoutMs) === +left;
-		})
-	)
+	claim('timer', /^(?:Election timers: \w+\|)?(?:no heartbeat:|asks again in) (\d+) s$/, (real, [left]) => {
+		const timers = followers(real).map((name) => real.events('raft.timer').findLast(({ where }) => where === name));
+		if (timers.some((timer) => timer && secondsUntil(real, timer.t + timer.timeoutMs) === +left)) return true;
+		// After going back, a follower's timer may have been set before we listened.
+		return timers.includes(undefined) ? undefined : false;
+	})
 ];

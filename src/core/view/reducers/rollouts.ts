@@ -1,4 +1,4 @@
-import type { ServiceSummary } from '../../trace-events.ts';
+import type { ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { ClusterView, SeenEvent } from '../cluster.ts';
 import { isEnded, isWanted } from '../task-states.ts';
 import { digestOn } from './images.ts';
@@ -106,6 +106,8 @@ export function reduceRollouts(rollouts: Rollouts, event: SeenEvent, before: Clu
 		case 'store.apply':
 			if (!event.leader) return;
 			for (const change of event.changes) {
+				// A new leader gives all tasks their service's current ports, which changes their version without a `task.state`.
+				if (change.kind === 'task' && change.op === 'put') setTemplate(lives.get(change.object.id), change.object);
 				if (change.kind !== 'service') continue;
 				if (change.op === 'put') reduceService(serviceIn(rollouts, change.object.id), change.object, t);
 				else {
@@ -148,6 +150,11 @@ export function reduceRollouts(rollouts: Rollouts, event: SeenEvent, before: Clu
 export function silentSince({ heartbeats }: Rollouts, { task, end, phases }: TaskHistory): number {
 	if (!isWanted(task) || isEnded(task.state)) return Infinity;
 	return end?.why === 'power' ? end.t : Math.max(phases[0]!.t, heartbeats.get(task.nodeId)?.due ?? Infinity);
+}
+
+function setTemplate(history: TaskHistory | undefined, { template }: TaskSummary): void {
+	if (history && template !== undefined && history.task.template !== template)
+		history.task = { ...history.task, template };
 }
 
 function serviceIn({ services }: Rollouts, id: string): ServiceHistory {

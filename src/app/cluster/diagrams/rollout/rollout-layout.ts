@@ -279,7 +279,9 @@ export class RolloutLayout {
 		for (const one of phases)
 			if (one.phase === 'pulling' || one.phase === 'starting')
 				labels.put([texts.legend[one.phase]], inside(one.span), y, 'quiet', true);
-		if (nextWait(bar.waits, this.rollout)?.kind === 'unnoticed') return;
+		const silences = bar.waits.filter(({ kind }) => kind === 'unnoticed');
+		// The node isn't Down until the managers' wait is over, whichever timer ends before that.
+		if (nextWait(silences, this.rollout)) return;
 		if (!bar.end && bar.error) labels.put([texts.pending], [after, limit], y, 'bad');
 		else if (isOnSilentNode(bar)) labels.put([texts.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
 		else if (bar.isFailure || bar.isSurplus || bar.end?.why === 'exited') {
