@@ -24,7 +24,7 @@ export function presentFacts({ facts }: Session): Session['facts']['present'] & 
 /** The interval at which an idle cluster is diagnosed, in virtual ms. */
 const RECHECK_MS = 2000;
 
-/** Returns true if waiting has done all that it can. A copy's time can be a little off, so a promised goal gets some more. */
+/** Returns true once waiting can't help anymore. A goal that the copy has reached gets a margin, because its time can be a little off. */
 const isOverdue = ({ helpsUntil, reachedAt }: Future, now: number): boolean =>
 	now >= helpsUntil + (reachedAt === undefined ? 0 : RECHECK_MS);
 

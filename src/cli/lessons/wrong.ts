@@ -58,7 +58,7 @@ export function testWrong(
 	}
 }
 
-/** Plays an attempt again, and then waits for as long as the page suggests. */
+/** Returns a reader who has made a `wrong` attempt in a new simulation, and has waited for as long as the page suggests. */
 function readerAfter(lesson: Lesson, entry: Recording, attempt: Attempt): PageReader {
 	const reader = new PageReader(new LessonPlay(lesson, entry));
 	reader.play.attempt(attempt);

@@ -21,7 +21,7 @@ export interface Promises {
 	/** Three wrong attempts in a row. They fail if there's nothing new to read after the first. */
 	attempts: [tried: number, failed: number];
 	countdowns: [shown: number, failed: number];
-	/** Repairs, ways back and restarts that the page has recommended. */
+	/** The recommended repairs, ways back and restarts that the learner has taken, and those that didn't help. */
 	waysOut: [taken: number, failed: number];
 }
 

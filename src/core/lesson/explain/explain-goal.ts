@@ -26,6 +26,8 @@ export function explainGoal(runner: LessonRunner, goal: number, disks?: Disks): 
 	// A goal that has exceeded a limit says so without a note. Each of its parts would run into the limit again.
 	if (say !== '' && note === undefined) return {};
 	const noteAt = trackNote(state, goal, runner.sim.now);
+	// This runs after every event that matters to a goal, such as each visit, so skip the work in an untouched step.
+	if (!state.tried && (runner.view.commands.at(-1)?.at ?? -1) < state.enteredAt) return {};
 	const work = workIn(runner, goal, disks);
 	const isRepeated = (state.attempts ?? 0) >= 2 && (note === undefined || say !== '');
 	const beside = (found?: Observation): Explanation => {

@@ -53,7 +53,7 @@ type Result =
 	/** Nothing is to blame. The step can be finished after `restart`, if that's set. */
 	| { is: 'unproven'; restart?: Restart };
 
-/** `at` is the virtual time of the present that was tried. */
+/** A trial's result. `at` is the virtual time at which the learner's cluster was copied. */
 export type Verdict = Result & { at?: number };
 
 /** The most suspects that a trial tries. Each takes a replay of the lesson so far. */

@@ -38,8 +38,8 @@ export function* canFinish(copy: TestWorld, route: readonly number[], copyWorld:
 		yield* playActions(shell, machines);
 		const wasDone = state.done && state.checks.length > 0;
 		if (wasDone) yield* machines.wait(EFFECT_MS);
-		// Goals that only await their test need nothing more either, unless the test then fails.
 		const isLast = index === route.at(-1);
+		// If only the test remains, try it on the learner's own solution before playing ours on top of that.
 		if (isLast && !state.done && isOver() && missing.length > 0 && (yield* passesTest(copy, copyWorld))) return true;
 		const isDone = wasDone && isOver();
 		if (!isDone && !((yield* playUntilHang(missing, copy)) && (yield* waitForGoals(step, isOver, machines))))

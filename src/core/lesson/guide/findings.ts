@@ -113,6 +113,7 @@ function hasNote(situation: Situation): boolean {
 	return open.check.noteKind !== 'restart' || !diagnosis?.canTry();
 }
 
+/** Returns true if a message needs the goal's false part and an offer, because trying again hasn't changed it. */
 function hasSurvived(message: Message, situation: Situation): boolean {
 	const { diagnosis } = situation;
 	if (isObstacle(message) || message.kind === 'test')
@@ -120,7 +121,7 @@ function hasSurvived(message: Message, situation: Situation): boolean {
 	return ['note', 'inVain', 'hint', 'open'].includes(message.kind) && isRepeated(situation);
 }
 
-/** Returns true if the learner has tried again, that has had its effect, and the note is the same. */
+/** Returns true if the open goal's note is still the same once a further attempt has taken effect. */
 function isRepeated({ open, diagnosis, isInVain = false, isUnderWay = false }: Situation): boolean {
 	if (!diagnosis?.repeats || (diagnosis.isOnPath() && diagnosis.nextCard())) return false;
 	return isInVain || !(isUnderWay || open?.check.noteKind === 'waiting' || open?.check.waitsUntil);

@@ -53,7 +53,7 @@ export interface StepState {
 	 * then.
 	 */
 	tried: boolean;
-	/** The number of attempts that have ended in this step: see `Repeats`. */
+	/** The number of the learner's attempts in this step, as `Repeats` counts them. */
 	attempts?: number;
 	/** The virtual time of the step's last fault or edit. */
 	editedAt?: number;
