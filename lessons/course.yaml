@@ -188,6 +188,19 @@ chapters:
         en: Docker Deep Dive, chapter 10
         zh-CN: Docker Deep Dive 第 10 章
       url: https://leanpub.com/dockerdeepdive
+      sections:
+        primer: { en: Swarm primer, zh-CN: Swarm 入门 }
+        build: { en: Build a secure swarm, zh-CN: 构建安全的集群 }
+        availability: { en: Manager high availability, zh-CN: 管理节点的高可用 }
+        lock: { en: Security and locking, zh-CN: 内置安全与锁定集群 }
+        services: { en: Swarm services, zh-CN: 集群服务 }
+        inspect: { en: Viewing and inspecting services, zh-CN: 查看和检查服务 }
+        global: { en: Replicated and global services, zh-CN: 副本服务与全局服务 }
+        scale: { en: Scaling a service, zh-CN: 服务扩缩容 }
+        remove: { en: Removing a service, zh-CN: 删除服务 }
+        updates: { en: Rolling updates, zh-CN: 滚动更新 }
+        troubleshooting: { en: Troubleshooting, zh-CN: 排查故障 }
+        backup: { en: Backing up a swarm, zh-CN: 备份集群 }
     lessons:
       - deep-dive-build
       - deep-dive-managers
@@ -213,6 +226,15 @@ chapters:
         en: “docker-swarm之如何访问service” by 无踪无影 (in Chinese)
         zh-CN: 无踪无影《docker-swarm之如何访问service》
       name: docker-swarm之如何访问service
+      sections:
+        access: { en: Reaching a service, zh-CN: 访问 service }
+        outside: { en: Reaching it from outside, zh-CN: 从外部访问 service }
+        ingress: { en: The ingress network, zh-CN: ingress 网络 }
+        discovery: { en: Service discovery, zh-CN: 服务发现 }
+        overlay: { en: Services on an overlay network, zh-CN: 创建 overlay 网络并部署 service }
+        verify: { en: Checking the names, zh-CN: 验证 }
+        updates: { en: Rolling updates, zh-CN: 滚动更新 service }
+        rollback: { en: Rollback, zh-CN: 回滚 }
     lessons:
       - access-mesh
       - access-discovery
@@ -271,6 +293,14 @@ chapters:
         zh-CN: 孙宏亮《深入浅出Swarm》
       name: 深入浅出Swarm
       url: http://blog.daocloud.io/swarm_analysis_part1/
+      sections:
+        introduction: { en: 1. Introduction, zh-CN: 1. Swarm 简介 }
+        architecture: { en: 2. Architecture, zh-CN: 2. Swarm 架构 }
+        commands: { en: 3. Commands, zh-CN: 3. Swarm 命令 }
+        create: { en: 3.1 swarm create, zh-CN: 3.1 swarm create }
+        manage: { en: 3.2 swarm manage, zh-CN: 3.2 swarm manage }
+        join: { en: 3.3 swarm join, zh-CN: 3.3 swarm join }
+        list: { en: 3.4 swarm list, zh-CN: 3.4 swarm list }
     lessons: [classic-swarm, classic-swarm-later]
     defaults:
       era: "1.12.0-rc1"
@@ -288,6 +318,13 @@ chapters:
         zh-CN: Hypriot《More Microservices Bliss with Docker 1.12 and Swarm only》
       name: More Microservices Bliss with Docker 1.12 and Swarm only
       url: https://blog.hypriot.com/post/more-microservice-bliss-with-docker-1-12/
+      sections:
+        proxy: { en: With and without a proxy, zh-CN: 有代理与没有代理 }
+        version: { en: The new commands, zh-CN: 新增的命令 }
+        swarm: { en: Forming the swarm, zh-CN: 组建集群 }
+        service: { en: The first service, zh-CN: 第一个服务 }
+        scale: { en: Scaling, zh-CN: 扩容 }
+        leave: { en: A node leaves, zh-CN: 节点离开集群 }
     lessons: [pi-swarm-mode]
     defaults:
       era: "1.12.0-rc1"
@@ -304,6 +341,13 @@ chapters:
         en: “小试 Docker swarm mode” (in Chinese)
         zh-CN: 《小试 Docker swarm mode》
       name: 小试 Docker swarm mode
+      sections:
+        background: { en: Background, zh-CN: 背景 }
+        concepts: { en: Concepts, zh-CN: 概念 }
+        init: { en: Setting up a swarm, zh-CN: 初始化 swarm 集群 }
+        service: { en: Creating a service, zh-CN: 创建一个 service }
+        network: { en: Calls between services, zh-CN: Service 间网络调用 }
+        pitfalls: { en: Pitfalls, zh-CN: 一些坑点 }
     lessons: [quick-start-swarm, quick-start-services, quick-start-names, quick-start-pitfalls]
     defaults:
       era: "1.12.3"

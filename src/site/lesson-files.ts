@@ -221,7 +221,10 @@ function chapterEntry(chapter: Chapter): CourseEntry['chapter'] {
 			source: {
 				...source,
 				title: inAllLanguages(source.title, ''),
-				...(source.name && { name: inAllLanguages(source.name, '') })
+				...(source.name && { name: inAllLanguages(source.name, '') }),
+				...(source.sections && {
+					sections: source.sections.map(({ id, title }) => ({ id, title: inAllLanguages(title, id) }))
+				})
 			}
 		})
 	};

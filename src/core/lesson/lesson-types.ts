@@ -222,6 +222,10 @@ export interface Step {
 	id: string;
 	/** Former IDs of this step, so that saved progress and links still work after a rename. */
 	was: string[];
+	/** The IDs of the questions that have moved into this step, by their former `answerKey`. */
+	movedAnswers?: Record<string, string>;
+	/** The IDs of the sections that this step follows, in its chapter's `source`. */
+	sections?: string[];
 	title: string;
 	challenge: boolean;
 	/** True if the step's commands only prepare the lesson, so the learner doesn't have to wait for them. */

@@ -18,6 +18,8 @@ export interface Credit {
 	/** The source's bare title, for the start page's list of articles. */
 	name?: Record<LanguageTag, string>;
 	url?: string;
+	/** The source's sections, in its own order. Steps name the ones that they follow. */
+	sections?: { id: string; title: Record<LanguageTag, string> }[];
 }
 
 export interface Chapter {
@@ -47,7 +49,7 @@ export interface Course {
 
 const CHAPTER_KEYS = ['id', 'title', 'summary', 'stage', 'source', 'lessons', 'defaults'];
 const STAGE_KEYS = ['title', 'summary', 'optional'];
-const SOURCE_KEYS = ['title', 'name', 'url'];
+const SOURCE_KEYS = ['title', 'name', 'url', 'sections'];
 
 /**
  * Parses course.yaml, which lists the chapters, their stages and their lessons' default settings.
@@ -69,16 +71,18 @@ export function parseCourse(text: string, file: string): Course {
 		const lessons = chapter.get('lessons', []).value as string[];
 		const id = String(chapter.get('id').value);
 		const { title, summary } = chapter.value as Chapter;
+		const source = chapter.has('source') && readSource(chapter.get('source'));
+		const sections = source && source.sections && { sections: source.sections.map((section) => section.id) };
 		course.chapters.push({
 			id,
 			title,
 			...(summary && { summary }),
 			...(chapter.has('stage') && { stage: findStage(chapter.get('stage'), stages) }),
-			...(chapter.has('source') && { source: readSource(chapter.get('source')) }),
+			...(source && { source }),
 			lessons
 		});
 		for (const lesson of lessons)
-			course.defaults.set(lesson, { ...common, ...(chapter.get('defaults').value ?? {}), chapter: id });
+			course.defaults.set(lesson, { ...common, ...(chapter.get('defaults').value ?? {}), ...sections, chapter: id });
 	}
 	if (root.has('incidents')) course.incidents = readIncidents(root.get('incidents'));
 	const listed = [...course.defaults.keys()];
@@ -147,13 +151,26 @@ function findStage(reference: YamlNode, stages: readonly CourseStage[]): CourseS
 }
 
 function readSource(source: YamlNode): Credit {
-	const problem = '`source` needs a `title`, and can have a `name` and a `url`.';
+	const problem = '`source` needs a `title`, and can have a `name`, a `url` and `sections`.';
 	if (!source.isMap) source.fail(problem);
 	const { title, name, url } = source.checkKeys(SOURCE_KEYS).value as Partial<Credit>;
 	if (!title) return source.fail(problem);
-	const credit = { title, ...(name && { name }) };
+	const sections = source.has('sections') && readSections(source.get('sections'));
+	const credit = { title, ...(name && { name }), ...(sections && { sections }) };
 	if (url === undefined) return credit;
 	return /^https?:\/\//.test(url)
 		? { ...credit, url }
 		: source.get('url').fail('`url` must begin with https:// or http://.');
+}
+
+function readSections(sections: YamlNode): NonNullable<Credit['sections']> {
+	const problem = '`sections` must give each section an ID and a title, such as `setup: Set up the servers`.';
+	if (!sections.isMap) sections.fail(problem);
+	return sections
+		.entries()
+		.map(([id, title]) =>
+			/^[a-z][a-z0-9-]*$/.test(id) && (title.isMap || typeof title.value === 'string')
+				? { id, title: title.value as Record<LanguageTag, string> }
+				: title.fail(problem)
+		);
 }

@@ -86,23 +86,25 @@ export class BodyParser {
 		this.ids.add(id);
 		const rest = attributes
 			.replace(
-				/#[a-z0-9-]+|\.(?:challenge|setup|side)\b|(?:breaks|covers|show|story|subject|view|then|was)="[^"]*"/g,
+				/#[a-z0-9-]+|\.(?:challenge|setup|side)\b|(?:breaks|covers|section|show|story|subject|view|then|was)="[^"]*"/g,
 				''
 			)
 			.trim();
 		if (rest)
 			this.mistakes.report(
 				line,
-				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, .side, breaks="…", covers="…", show="…", story="…", subject="…", view="…", then="…", was="…".`
+				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, .side, breaks="…", covers="…", section="…", show="…", story="…", subject="…", view="…", then="…", was="…".`
 			);
 		const view = this.diagramIn(/view="([^"]*)"/, attributes, line);
 		const viewAfter = this.diagramIn(/then="([^"]*)"/, attributes, line);
 		const show = this.shownBy(attributes, line);
 		const story = storyIn(attributes, line, this.mistakes);
 		const subject = wordsOf('subject', attributes);
+		const sections = wordsOf('section', attributes);
 		this.step = {
 			id: id || title,
 			was: this.formerIdsOf(attributes, line),
+			...(sections.length > 0 && { sections }),
 			// Strip backticks, because the title also appears as plain text in lists and buttons.
 			title: title.replaceAll('`', ''),
 			challenge: /\.challenge\b/.test(attributes),

@@ -27,6 +27,8 @@ export interface LessonDefaults {
 	minutes?: number;
 	browser?: unknown;
 	chapter: string;
+	/** The IDs of the sections in the chapter's `source`. */
+	sections?: string[];
 	/** Reusable hints from advice.yaml. */
 	advice?: Advice;
 }
@@ -79,6 +81,12 @@ export function parseLesson(
 
 const isRepository = (name: unknown): name is string =>
 	typeof name === 'string' && /^[a-z\d][a-z\d_./-]*\*?$/.test(name);
+
+function checkSections({ steps }: Lesson, known: readonly string[], { report }: Mistakes): void {
+	for (const { sections = [], line } of steps)
+		for (const id of sections.filter((one) => !known.includes(one)))
+			report(line, unknownWord(`the chapter's \`source\` has no section \`${id}\``, id, known));
+}
 
 type SplitLesson = ReturnType<typeof splitFrontMatter> & { parts: Part[] };
 
@@ -180,6 +188,7 @@ export function buildLesson(
 	new BodyParser(lesson, mistakes, machines, advised, definitions).parse(parts, front['difficulty'] !== undefined);
 	if (lesson.steps.length === 0)
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
+	if (defaults.sections) checkSections(lesson, defaults.sections, mistakes);
 	// Skip the incident's validation after parse errors, which would be reported again as missing fences.
 	if (mistakes.count === before || front['difficulty'] === undefined)
 		mistakes.recover(() => readIncident(lesson, front, lineOf, mistakes));

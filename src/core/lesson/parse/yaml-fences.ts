@@ -32,7 +32,7 @@ const CHECK_KEYS = [
 const ELSE_KEYS = ['when', 'say', 'advice', ...NOTE_KINDS, 'silent'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
-const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id', 'order', 'point', ...POINTING_KEYS] as const;
+const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id', 'was', 'order', 'point', ...POINTING_KEYS] as const;
 const CHOICE_KEYS = ['say', 'that'] as const;
 
 const machinesOf = ({ cluster }: Fence['lesson']): string[] => cluster.machines.map(({ name }) => name);

@@ -7,7 +7,7 @@ import type { ChoiceOrder } from './shown-order.ts';
 import { NEEDS_QUOTES } from '../yaml/missing-quotes.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
 
-const KEYS = ['ask', 'choices', 'id', 'order'] as const;
+const KEYS = ['ask', 'choices', 'id', 'was', 'order'] as const;
 
 /** A multiple-choice question with a fixed answer. Unlike a prediction, it doesn't depend on the simulation. */
 export interface Quiz {
