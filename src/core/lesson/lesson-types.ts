@@ -203,7 +203,7 @@ export interface Attempt {
  * UI elements that a step can reveal. `diagram` draws the learner's attention to the diagram. `controls` keeps the
  * diagram's Docker commands in a turn or a challenge.
  */
-export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'diagram', 'figure', 'controls'] as const;
+export const SHOWABLE = ['log', 'beliefs', 'disks', 'images', 'timeline', 'diagram', 'figure', 'controls'] as const;
 export type Showable = (typeof SHOWABLE)[number];
 
 /** A caption that a film shows while some of a step's actions run. */
