@@ -104,6 +104,20 @@ incidents:
   quick-start-services: [incident-lost-on-the-new-worker]
   quick-start-names: [incident-other-shops-page]
   quick-start-pitfalls: [incident-two-phone-numbers, incident-never-came-back]
+# The section of an article that each lesson's ending links to, as CHAPTER/SECTION.
+deeper:
+  first-swarm: deep-dive/build
+  swarm-replicas: deep-dive/services
+  swarm-mesh: accessing-services/outside
+  swarm-managers: deep-dive/availability
+  ship-stack: deep-dive/inspect
+  ship-images: quick-start/service
+  ship-database: accessing-services/discovery
+  ship-data: deep-dive/backup
+  ship-secrets: deep-dive/lock
+  ship-updates: deep-dive/updates
+  ship-compose: deep-dive/troubleshooting
+  ship-finale: accessing-services/rollback
 chapters:
   - id: first-steps
     title:

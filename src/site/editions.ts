@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { editionName, type ArchivedEdition } from '../core/grading/edition.ts';
+import { editionName, stepLists, type ArchivedEdition } from '../core/grading/edition.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { withMerges } from '../core/lesson/step-ids.ts';
 import { inPackage, inProject } from './project-paths.ts';
 import { unpackFiles } from './packed-page.ts';
 
@@ -30,3 +31,13 @@ export function otherEditions(lesson: Lesson): ArchivedEdition[] {
 	const others = all.filter(({ name }) => name !== editionName(lesson));
 	return others.length < all.length ? others : [];
 }
+
+/** Returns the step IDs of those editions whose steps differ from today's. */
+export const earlierSteps = (lesson: Lesson, editions = otherEditions(lesson)): string[][] =>
+	stepLists(editions).filter((ids) => ids.join() !== lesson.steps.map(({ id }) => id).join());
+
+/** Returns the lesson with those former IDs marked that its editions show to be merges. */
+export const withKnownMerges = (lesson: Lesson): Lesson =>
+	lesson.steps.some(({ was }) => was.length > 0)
+		? { ...lesson, steps: withMerges(lesson.steps, earlierSteps(lesson)) }
+		: lesson;

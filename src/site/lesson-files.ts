@@ -15,7 +15,7 @@ import {
 	type Translated
 } from '../core/locale/languages.ts';
 import { cheatSheet } from './cheat-sheet/cheat-sheet.ts';
-import { otherEditions } from './editions.ts';
+import { earlierSteps, otherEditions, withKnownMerges } from './editions.ts';
 import { checkLinks } from './essay/check-links.ts';
 import { essayPageName } from './essay/page-name.ts';
 import { readText, type LessonFile } from './find-lessons.ts';
@@ -55,7 +55,7 @@ export function lessonFiles(
 		files.set(address, text);
 		return address;
 	};
-	const shown = lessons.map(({ file, lesson }) => withPictures(file, lesson, files));
+	const shown = lessons.map(({ file, lesson }) => withPictures(file, withKnownMerges(lesson), files));
 	const ids = inOrder(
 		course,
 		lessons.map(({ lesson }) => lesson.id)
@@ -70,8 +70,14 @@ export function lessonFiles(
 		readyPlans(sources, { language, course, lessons: allIn(language), essays: essaysIn(language), addFile: add })
 	);
 	const withEditions = (entry: CourseEntry): CourseEntry => {
-		const others = otherEditions(lessonIn(shown, entry.id, SOURCE_LANGUAGE)!);
-		return others.length > 0 ? { ...entry, editions: add(`${entry.id}/editions`, others) } : entry;
+		const lesson = lessonIn(shown, entry.id, SOURCE_LANGUAGE)!;
+		const others = otherEditions(lesson);
+		const earlier = earlierSteps(lesson, others);
+		return {
+			...entry,
+			...(others.length > 0 && { editions: add(`${entry.id}/editions`, others) }),
+			...(earlier.length > 0 && { earlierSteps: earlier })
+		};
 	};
 	const index: SiteIndex = {
 		languages,
@@ -153,6 +159,7 @@ export function courseEntries(ids: readonly string[], lessons: readonly Lesson[]
 	return ids.map((id) => {
 		const own = lessons.filter((lesson) => lesson.id === id);
 		const chapter = course.chapters.find((one) => one.lessons.includes(id));
+		const deeper = course.deeper?.get(id);
 		const wasInCore = (course.formerCores ?? []).flatMap((core, index) => (core.includes(id) ? index : []));
 		const heads = own.map(({ language, title, summary, minutes, sideMinutes, steps }) => [
 			language,
@@ -166,7 +173,10 @@ export function courseEntries(ids: readonly string[], lessons: readonly Lesson[]
 					title: step.title,
 					challenge: step.challenge,
 					...(step.isSideTrip && { isSideTrip: true }),
-					...(step.was.length > 0 && { was: step.was })
+					...(step.sections && { sections: step.sections }),
+					...(step.was.length > 0 && { was: step.was }),
+					...(step.merged && { merged: step.merged }),
+					...(step.movedAnswers && { movedAnswers: step.movedAnswers })
 				}))
 			}
 		]);
@@ -179,6 +189,7 @@ export function courseEntries(ids: readonly string[], lessons: readonly Lesson[]
 			...(electives?.includes(id) && { isElective: true }),
 			...(wasInCore.length > 0 && { wasInCore }),
 			...(id === course.afterCore && { followsCore: true as const }),
+			...(deeper && { deeper }),
 			...practiceData(own[0]!, ids, course),
 			languages: Object.fromEntries(heads) as CourseEntry['languages']
 		};
@@ -221,10 +232,7 @@ function chapterEntry(chapter: Chapter): CourseEntry['chapter'] {
 			source: {
 				...source,
 				title: inAllLanguages(source.title, ''),
-				...(source.name && { name: inAllLanguages(source.name, '') }),
-				...(source.sections && {
-					sections: source.sections.map(({ id, title }) => ({ id, title: inAllLanguages(title, id) }))
-				})
+				...(source.name && { name: inAllLanguages(source.name, '') })
 			}
 		})
 	};

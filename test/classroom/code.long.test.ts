@@ -7,7 +7,7 @@ import { guidedLessons } from '../course/guided.ts';
 import { courseLesson } from '../course/course.ts';
 
 const { files } = guidedLessons();
-const steps = new Map(files.map((file) => [file.id, courseLesson(file).steps.map(({ id }) => id)]));
+const steps = new Map(files.map((file) => [file.id, [courseLesson(file).steps.map(({ id }) => id)]]));
 const signature: Signature = {
 	learner: { id: '00af31', name: '李娜 (Nana)' },
 	class: 'Networks',
@@ -25,7 +25,7 @@ const half = (ids: readonly string[]): Progress => ({
 	tries: { [ids[2]!]: 300 }
 });
 const of = (count: number): Record<string, Progress> =>
-	Object.fromEntries([...steps].slice(0, count).map(([id, ids]) => [id, half(ids)]));
+	Object.fromEntries([...steps].slice(0, count).map(([id, [ids]]) => [id, half(ids!)]));
 
 it('a code has everything that the class page shows', () => {
 	for (const lessons of [{}, of(1), of(steps.size)]) {
@@ -68,11 +68,16 @@ it('a modified or truncated code is rejected', () => {
 });
 
 it('reading a code only skips the lessons whose steps have changed', () => {
-	const [[first, ids]] = [...steps] as [[string, string[]]];
-	const other = new Map([...steps, [first, ['new', ...ids]] as const]);
+	const [[first, [ids]]] = [...steps] as [[string, [string[]]]];
+	const other = new Map([...steps, [first, [['new', ...ids]]] as const]);
 	const { lessons, unknown } = readCode(writeCode(of(3), signature, steps), other);
 	expect(unknown).toBe(1);
 	expect(lessons).toEqual(Object.fromEntries(Object.entries(of(3)).slice(1)));
+});
+
+it("a code is read with an earlier edition's steps", () => {
+	const today = new Map([...steps].map(([id, [ids]]) => [id, [ids!.slice(1), ids!]]));
+	expect(readCode(writeCode(of(3), signature, steps), today)).toMatchObject({ lessons: of(3), unknown: 0 });
 });
 
 it('a checksum detects changes to the content, and ignores formatting', () => {

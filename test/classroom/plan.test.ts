@@ -75,7 +75,7 @@ it('a learning platform gets all progress, or as much as fits for a lesson with 
 		const progress: Progress = { step: ids.at(-1)!, done: ids.slice(0, -2), assisted: [ids[1]!], answers: {} };
 		const data = writeSuspendData(progress, lesson, learner);
 		expect(data.length).toBeLessThanOrEqual(4096);
-		expect(readSuspendData(data, 'one', new Map([['one', ids]]))).toEqual(progress);
+		expect(readSuspendData(data, 'one', new Map([['one', [ids]]]))).toEqual(progress);
 	}
 	expect(readSuspendData('', 'one', new Map())).toBeUndefined();
 	expect(readSuspendData('swarmlab-1xx', 'one', new Map())).toBeUndefined();

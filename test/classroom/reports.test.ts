@@ -10,10 +10,10 @@ import { answerKey, type Progress } from '../../src/classroom/progress/progress.
 import { readLessons } from '../../src/site/read-lessons.ts';
 
 const STEPS = new Map([
-	['one', [...'abcdefgh']],
-	['two', [...'xy']]
+	['one', [[...'abcdefgh']]],
+	['two', [[...'xy']]]
 ]);
-const LESSONS = [...STEPS].map(([id, steps]) => ({ id, title: id, steps: steps.map((id) => ({ id, title: id })) }));
+const LESSONS = [...STEPS].map(([id, [steps]]) => ({ id, title: id, steps: steps!.map((id) => ({ id, title: id })) }));
 const SIGNATURE = { learner: { id: '00000a', name: 'Ana' }, open: 'one' };
 const progress = (step: string, more: Partial<Progress> = {}): Progress => ({
 	step,

@@ -16,7 +16,7 @@ import { classTexts as t } from '../../src/languages/en/class.ts';
 
 const WEEK = { class: 'Networks', title: 'Week 3', due: 99, lessons: ['one'] };
 const LESSONS = [{ id: 'one', title: 'One', steps: [{ id: 'a', title: 'A' }] }];
-const STEPS = new Map([['one', ['a']]]);
+const STEPS = new Map([['one', [['a']]]]);
 const PROGRESS = { one: { step: 'a', done: ['a'], assisted: [], answers: {} } };
 
 const file = (name: string, id: string, more: Partial<Report> = {}): Report => ({

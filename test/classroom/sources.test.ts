@@ -294,7 +294,7 @@ it('in merged rows, each lesson is replayed with the seed of the name in its own
 });
 
 it('progress codes are combined by lesson, too', () => {
-	const steps = new Map(WEEK.lessons.map((id) => [id, STEPS]));
+	const steps = new Map(WEEK.lessons.map((id) => [id, [STEPS]]));
 	const coded = (savedAt: number, progress: Record<string, Progress>): Report => {
 		const { assignment: _, attempts: __, ...plain } = file(savedAt, {});
 		const code = writeCode(progress, { saved: '2027-01-01T12:00Z' }, steps);

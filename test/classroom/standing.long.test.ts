@@ -82,7 +82,7 @@ it('the same learner counts once, with the newest file', () => {
 });
 
 describe('a file', () => {
-	const steps = new Map(LESSONS.map(({ id, steps }) => [id, steps.map((step) => step.id)]));
+	const steps = new Map(LESSONS.map(({ id, steps }) => [id, [steps.map((step) => step.id)]]));
 	const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 	const read = (text: string | Uint8Array, path = 'Ana.json') =>
 		readReportFile({ path, bytes: typeof text === 'string' ? bytesOf(text) : text, changedAt: 7 }, steps)[0]!;

@@ -8,6 +8,7 @@ import { withPremise } from '../../src/classroom/votes.ts';
 import { filmRange } from '../../src/core/lesson/film/film-range.ts';
 import type { Footage } from '../../src/core/lesson/film/footage.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 import { COMPLETE_LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 import { loadLanguages } from '../../src/languages/all.ts';
 import type { LessonFile } from '../../src/site/find-lessons.ts';
@@ -133,6 +134,27 @@ test('a site with part of the course only offers plans for the lessons it includ
 	expect(plans[0]!.days.flat().flatMap(({ figures }) => figures)).toEqual([]);
 });
 
+const ASKED = 'ask: Why?\nchoices: ["[x] Yes => So.", "No => So."]';
+const { steps: STEPS } = parseLesson(
+	`---\nformat: 1\ntitle: T\nsummary: S\n---\n
+## Scale {#scale was="grow"}\n\n\`\`\`quiz\n${ASKED}\nwas: stop/quiz\n\`\`\`\n
+## End {#end was="stop look"}\n\nBye.\n`,
+	'intro',
+	'en',
+	'intro/en.md',
+	{ chapter: '' }
+);
+
+test.each([
+	['grow', ['scale']],
+	['stop', ['scale']],
+	['look', []]
+])('a vote on the former step %s goes to where its question is now', (step, vote) => {
+	const known = { lessons: ['intro'], figures: new Map(), steps: new Map([['intro', STEPS]]) };
+	const [plan] = parsePlans(FILE.replace('figures: [essay/mesh]', `vote: [${step}]`), 'plans.yaml', known);
+	expect(plan!.days[0]![0]).toMatchObject({ vote });
+});
+
 const FILE = `plans:
   short:
     title: Short
@@ -164,7 +186,7 @@ test.each([
 		parsePlans(FILE.replace(right, mistake), 'plans.yaml', {
 			lessons: ['intro'],
 			figures: new Map([['essay/mesh', ['mode']]]),
-			questions: new Map([['intro', ['scale']]])
+			steps: new Map([['intro', STEPS]])
 		});
 	expect(parse).toThrow(`plans.yaml:${line}:`);
 	expect(parse).toThrow(problem);

@@ -8,6 +8,7 @@ import { attemptsToHandIn } from '../../src/app/work/saving/attempts.ts';
 import { assignmentOf, readPlan } from '../../src/classroom/class-plan.ts';
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { assignedSeed } from '../../src/core/grading/assignment.ts';
+import { withKnownMerges } from '../../src/site/editions.ts';
 import { COURSE } from '../course/course.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { grade, type Row } from './grading.ts';
@@ -17,7 +18,7 @@ export const LESSON_IDS = [...new Set(COURSE.files.map(({ id }) => id))];
 
 /** Returns a learner's progress in today's course. */
 export const progressIn = (storage: PageStorage): ProgressStore =>
-	new ProgressStore(LESSON_IDS, (id) => todaysLesson(id).steps, storage);
+	new ProgressStore(LESSON_IDS, (id) => withKnownMerges(todaysLesson(id)).steps, storage);
 
 /** Hands in the assignment of the learner in `storage`, and grades the file. */
 export async function handIn(storage: PageStorage): Promise<Row[]> {

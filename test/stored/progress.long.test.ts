@@ -6,13 +6,16 @@ import { loadProgress, loadProgressFile } from '../../src/app/work/saving/load-p
 import { integrityOf } from '../../src/classroom/progress/checksum.ts';
 import { readCode, writeCode } from '../../src/classroom/progress/code.ts';
 import { signatureIn } from '../../src/classroom/progress/progress-file.ts';
+import { earlierSteps } from '../../src/site/editions.ts';
 import { TestBox } from '../app/storage/box.ts';
 import { handIn, LESSON_IDS, progressIn } from './browser-data.ts';
 import { likeRows, type Row } from './grading.ts';
 import { casesOf } from './releases.ts';
 import { todaysLesson } from './sessions.ts';
 
-const STEPS = new Map(LESSON_IDS.map((lesson) => [lesson, todaysLesson(lesson).steps.map(({ id }) => id)]));
+const STEPS = new Map(
+	LESSON_IDS.map(todaysLesson).map((one) => [one.id, [one.steps.map(({ id }) => id), ...earlierSteps(one)]])
+);
 
 function importFile(text: string, storage: PageStorage): object {
 	const file = JSON.parse(text) as Record<string, unknown>;
@@ -26,7 +29,10 @@ function importFile(text: string, storage: PageStorage): object {
 function importCode(code: string, storage: PageStorage): object {
 	const read = readCode(code, STEPS);
 	expect(read.unknown).toBe(0);
-	expect(readCode(writeCode(read.lessons, read.signature, STEPS), STEPS)).toEqual(read);
+	const asWritten = new Map(
+		[...STEPS].map(([id, lists]) => [id, lists.filter((ids) => readCode(code, new Map([[id, [ids]]])).lessons[id])])
+	);
+	expect(readCode(writeCode(read.lessons, read.signature, asWritten), STEPS)).toEqual(read);
 	loadProgress(read.lessons, undefined, progressIn(storage), undefined);
 	return { name: read.signature.learner?.name };
 }
@@ -40,11 +46,18 @@ it.each(casesOf<{ handedInAgain?: Row[] }>('progress'))('%s', async (_, { releas
 		: importCode(release.link(name), storage);
 	const progress = progressIn(storage).all();
 	const steps = Object.values(progress).flatMap(({ done }) => done).length;
-	expect({ ...owner, progress, steps }).toMatchObject(parts);
+	const finished = Object.keys(progress).filter((id) =>
+		todaysLesson(id).steps.every((step) => progress[id]!.done.includes(step.id))
+	);
+	expect({ ...owner, progress, steps, finished }).toMatchObject(parts);
 
 	// Today's lessons still have every step and every question that the progress mentions.
 	for (const [id, { step, done, answers }] of Object.entries(progress)) {
-		expect(STEPS.get(id), id).toEqual(expect.arrayContaining([step, ...done]));
+		expect(STEPS.get(id)![0], id).toContain(step);
+		expect(
+			todaysLesson(id).steps.flatMap((one) => [one.id, ...one.was]),
+			id
+		).toEqual(expect.arrayContaining(done));
 		const asked = todaysLesson(id).steps.flatMap((one) => one.blocks.map(({ type }) => `${one.id}/${type}`));
 		expect(asked, id).toEqual(expect.arrayContaining(Object.keys(answers)));
 	}

@@ -1,23 +1,23 @@
-// Guards the lessons' step lists. Progress codes identify steps by position, so changing the steps breaks existing codes.
+// Guards the lessons' step lists. Progress codes identify steps by position, so they need each released list.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findLessons } from '../../src/site/find-lessons.ts';
-import { courseLesson } from '../course/course.ts';
+import { earlierSteps } from '../../src/site/editions.ts';
 import { casesOf } from './releases.ts';
 import { todaysLesson } from './sessions.ts';
 
-it('released lessons have the steps that progress codes rely on', () => {
-	const released = readFileSync(join(import.meta.dirname, 'steps.txt'), 'utf8')
-		.trim()
-		.split('\n');
-	const { files } = findLessons(['lessons']);
-	const now = files
-		.filter(({ language }) => language === 'en')
-		.map((file) => [file.id, ...courseLesson(file).steps.map(({ id }) => id)].join(' '));
-	console.log(`${released.length} released lessons`);
-	expect(released.length).toBeGreaterThan(1);
-	expect(now).toEqual(expect.arrayContaining(released));
+const released = readFileSync(join(import.meta.dirname, 'steps.txt'), 'utf8')
+	.trim()
+	.split('\n')
+	.map((line) => line.split(' ') as [lesson: string, ...steps: string[]]);
+
+it.each(released)('%s has the steps that progress codes rely on, today or in an earlier edition', (id, ...steps) => {
+	const lesson = todaysLesson(id);
+	expect([lesson.steps.map((step) => step.id), ...earlierSteps(lesson)]).toContainEqual(steps);
+	// Links to a step keep working, and whoever has finished the lesson needs no further step.
+	expect(lesson.steps.flatMap((step) => [step.id, ...step.was])).toEqual(expect.arrayContaining(steps));
+	expect(steps).toEqual(expect.arrayContaining(lesson.steps.map((step) => step.id)));
+	expect(lesson.steps.at(-1)!.id).toBe(steps.at(-1));
 });
 
 it.each(casesOf<string[]>('steps'))('%s keeps its steps, or names them in `was`', (_, { name, expected }) => {

@@ -1,3 +1,4 @@
+import { currentStepId } from '../../core/lesson/step-ids.ts';
 import { tick } from 'svelte';
 import { RECORDINGS } from '../work/saving/lazy.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
@@ -79,7 +80,8 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 		async goto(step) {
 			await inWorld(() => {}, false);
 			const steps = app.lessonNav.lesson?.steps ?? [];
-			const index = typeof step === 'number' ? step - 1 : steps.findIndex(({ id }) => id === step);
+			const index =
+				typeof step === 'number' ? step - 1 : steps.findIndex(({ id }) => id === currentStepId(steps, step));
 			if (app.router.route.page !== 'lesson' || !steps[index]) {
 				throw new Error(`swarmlab: there's no step ${step}. Available steps: ${steps.map(({ id }) => id).join(', ')}`);
 			}

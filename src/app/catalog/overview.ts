@@ -40,7 +40,7 @@ export interface ChapterView {
 	era: string;
 	stage: Chapter['stage'];
 	/** The material that the chapter is based on. */
-	source: { title: string; name: string; url?: string } | undefined;
+	source: { title: string; name: string; url?: string; hasPage: boolean } | undefined;
 	rows: LessonRow[];
 }
 
@@ -70,7 +70,8 @@ export function overview(
 				era: lesson.era,
 				stage: lesson.chapter?.stage,
 				source: source && {
-					...source,
+					...(source.url && { url: source.url }),
+					hasPage: source.sections !== undefined,
 					title: inLanguage(source.title, language),
 					name: inLanguage(source.name ?? source.title, language)
 				},
@@ -126,7 +127,7 @@ function rowOf(id: string, head: LessonHead, saved: Progress | undefined, last: 
 	};
 }
 
-function cellOf(
+export function cellOf(
 	step: { id: string; challenge: boolean },
 	saved: Progress | undefined,
 	here: boolean

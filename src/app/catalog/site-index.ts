@@ -1,5 +1,6 @@
 import type { Chapter } from '../../core/lesson/course/course.ts';
-import type { Lesson, Term } from '../../core/lesson/lesson-types.ts';
+import type { Lesson, Step, Term } from '../../core/lesson/lesson-types.ts';
+import type { StepIds } from '../../core/lesson/step-ids.ts';
 import { inLanguage, type Language, type LanguageTag, type Translated } from '../../core/locale/languages.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import { withRetry } from '../ui/loading/retry.ts';
@@ -56,13 +57,7 @@ export interface LessonHead {
 	summary: string;
 	minutes: number;
 	sideMinutes?: number;
-	steps: {
-		id: string;
-		title: string;
-		challenge: boolean;
-		isSideTrip?: true;
-		/** The step's former IDs. */ was?: string[];
-	}[];
+	steps: (StepIds & Pick<Step, 'title' | 'challenge' | 'isSideTrip' | 'sections'>)[];
 }
 
 export interface CourseEntry {
@@ -81,6 +76,8 @@ export interface CourseEntry {
 	followsCore?: true;
 	/** The incidents that learners can solve after this lesson. */
 	incidents?: string[];
+	/** The section of an article that the lesson's ending recommends. */
+	deeper?: { chapter: string; section: string };
 	/** For an incident, the IDs of the lessons that explain its causes. */
 	taughtIn?: string[];
 	/** The steps that explain them, each as `LESSON/STEP`. */
@@ -89,6 +86,8 @@ export interface CourseEntry {
 	expected?: Record<string, number>;
 	/** URL of the lesson's other editions (published versions), if there are any. */
 	editions?: string;
+	/** The step IDs of earlier editions that had other steps. Progress codes need them. */
+	earlierSteps?: string[][];
 	languages: Record<LanguageTag, LessonHead>;
 }
 

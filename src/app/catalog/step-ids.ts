@@ -6,5 +6,10 @@ import { headOf, type CourseEntry } from './site-index.ts';
  * languages.
  */
 export function stepIdsOf(course: readonly CourseEntry[]): Steps {
-	return new Map(course.map(({ id, languages }) => [id, headOf({ languages }).steps.map((step) => step.id)]));
+	return new Map(
+		course.map(({ id, languages, earlierSteps = [] }) => [
+			id,
+			[headOf({ languages }).steps.map((step) => step.id), ...earlierSteps]
+		])
+	);
 }

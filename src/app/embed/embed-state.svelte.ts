@@ -1,3 +1,4 @@
+import { currentStepId } from '../../core/lesson/step-ids.ts';
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 import type { BlockProgress, PostMemory } from '../../post/post-types.ts';
@@ -148,7 +149,7 @@ export class EmbedState extends AppState {
 		const { session } = this;
 		const { lesson } = this.lessonNav;
 		const event = session?.facts.past.find(Number(at));
-		const number = (lesson?.steps.findIndex(({ id }) => id === at) ?? -1) + 1;
+		const number = (lesson?.steps.findIndex(({ id }) => id === currentStepId(lesson.steps, at)) ?? -1) + 1;
 		const entry = session?.facts.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(number));
 		const t = event?.t ?? entry?.t;
 		if (t !== undefined) await session?.time.seek(t, event?.seq);

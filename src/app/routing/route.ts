@@ -7,6 +7,8 @@ export type Route =
 	| { page: 'home' }
 	/** The course's table of contents. */
 	| { page: 'contents' }
+	/** The page of the article that a chapter follows, at one of its sections. */
+	| { page: 'article'; chapter: string; section?: string }
 	/** `entry` selects an entry of the cheat sheet (see course/cheat-sheet/entries.ts). */
 	| { page: 'cheat-sheet'; entry?: string }
 	/** The teacher's page or, with `link`, the page for joining a class (see classroom/class-plan.ts). */
@@ -39,6 +41,7 @@ const prerenderedLesson = typeof document === 'undefined' ? undefined : document
  * Parses a URL fragment. An empty fragment is the home page, and the other forms are:
  * - `#/lesson/<id>/<step>` and `#/from/<url>#<step>`
  * - `#/sandbox`, `#/sandbox/run/<id>` and `#/session/<link>`
+ * - `#/article/<chapter>[/<section>]`
  * - `#/contents`, `#/drill`, `#/class[/<link>]` and `#/cheat-sheet[/<entry>]`
  *
  * Anything else yields an empty lesson ID, which opens the most recent lesson, or else the first.
@@ -55,6 +58,7 @@ export function parseRoute(hash: string): Route {
 		return { page: 'sandbox', ...(second && { world: second }) };
 	}
 	if (page === 'contents' || page === 'drill') return { page };
+	if (page === 'article') return { page, chapter: first, ...(second && { section: second }) };
 	if (page === 'cheat-sheet') return { page, ...(first && { entry: first }) };
 	if (page === 'session') return { page: 'shared', link: `${first}/${second}` };
 	if (page === 'class') {
@@ -68,6 +72,8 @@ export function parseRoute(hash: string): Route {
 export function writeRoute(route: Route): string {
 	if (route.page === 'home') return '#/';
 	if (route.page === 'contents' || route.page === 'drill') return `#/${route.page}`;
+	if (route.page === 'article')
+		return `#/article/${encodeURIComponent(route.chapter)}${route.section ? `/${route.section}` : ''}`;
 	if (route.page === 'cheat-sheet') return `#/cheat-sheet${route.entry ? `/${route.entry}` : ''}`;
 	if (route.page === 'class') return `#/class${route.link ? `/${route.link}` : ''}`;
 	if (route.page === 'start') return '#/sandbox';

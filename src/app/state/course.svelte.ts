@@ -1,5 +1,6 @@
 import { assignedSeed } from '../../core/grading/assignment.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import type { StepIds } from '../../core/lesson/step-ids.ts';
 import { pageLanguageOf, type Language, type LanguageTag } from '../../core/locale/languages.ts';
 import { COURSE_TITLES, headOf, lessons, withSideTrips, type CourseEntry } from '../catalog/site-index.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
@@ -38,7 +39,7 @@ export class Course {
 	}
 
 	/** Returns a lesson's steps, which are the same in every language. Empty until the course index has loaded. */
-	stepsOf(id: string): readonly { id: string; was?: readonly string[] }[] {
+	stepsOf(id: string): readonly StepIds[] {
 		const entry = COURSE_TITLES.loaded?.course.find((one) => one.id === id);
 		return entry ? headOf(entry).steps : [];
 	}

@@ -1,5 +1,6 @@
 import { nearestWord } from '../../core/lesson/lesson-error.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
+import { withCurrentKeys } from '../../core/lesson/step-ids.ts';
 import { entersStep } from '../../core/lesson/run/test-marks.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { findStep } from '../catalog/find-step.ts';
@@ -299,7 +300,7 @@ export class Lessons {
 		if (!recording || !session || !recordings?.matchesLesson(recording, lesson)) return false;
 		const desk = readUiState(saving.worlds.uiState(world));
 		saving.autosaveLesson(lesson, session, world);
-		session.notes.deserialize(desk.notes ?? {});
+		session.notes.deserialize({ ...desk.notes, answers: withCurrentKeys(desk.notes?.answers ?? {}, lesson.steps) });
 		lessonNav.step = findStep(lesson, desk.step || (recording.inputs.findLast(entersStep)?.step ?? '')).index;
 		lessonNav.targetStep = index ?? lessonNav.step;
 		workspace.diagram.reset(desk.focus);

@@ -3,8 +3,11 @@ import { sha256Hex } from '../../core/formats/sha256.ts';
 import type { Signature } from './progress-file.ts';
 import type { Progress } from './progress.ts';
 
-/** The ordered step IDs of each lesson. A progress code can only be decoded with the lists that it was encoded with. */
-export type Steps = ReadonlyMap<string, readonly string[]>;
+/**
+ * Each lesson's ordered step IDs: today's list, and then those of earlier editions. A progress code can only be decoded
+ * with the list that it was encoded with.
+ */
+export type Steps = ReadonlyMap<string, readonly (readonly string[])[]>;
 
 export class CodeError extends Error {
 	override name = 'CodeError';
@@ -45,7 +48,7 @@ export function writeCode(lessons: Readonly<Record<string, Progress>>, signature
 	bytes.put(others.length);
 	for (const other of others) bytes.putText(other.slice(0, MAX_NAME_LENGTH));
 	for (const [id, progress] of Object.entries(lessons)) {
-		const ids = steps.get(id);
+		const ids = steps.get(id)?.[0];
 		if (!ids) continue;
 		const { done, assisted, skipped = [], reached = {}, tries = {} } = progress;
 		const own = new ByteBuffer();
@@ -82,8 +85,8 @@ const MAX_DIGITS = 62 * 62;
 const lengthIn = (digits: string): number => DIGITS.indexOf(digits[0] ?? '') * 62 + DIGITS.indexOf(digits[1] ?? '');
 
 /**
- * Decodes a progress code. In the result, `unknown` counts the lessons that this site lacks or that have different
- * steps.
+ * Decodes a progress code. In the result, `unknown` counts the lessons that this site lacks, or whose steps it has
+ * never had.
  * @throws CodeError if the code is damaged or from a newer version
  */
 export function readCode(
@@ -99,18 +102,20 @@ export function readCode(
 	const name = bytes.text();
 	const saved = bytes.number();
 	const from = Array.from({ length: code[PREFIX.length - 1] === '1' ? 0 : bytes.byte() }, () => bytes.text());
-	const known = new Map([...steps].map(([lesson, ids]) => [lessonHash(lesson, ids), lesson]));
+	const known = new Map(
+		[...steps].flatMap(([lesson, lists]) => lists.map((ids) => [lessonHash(lesson, ids), { lesson, ids }]))
+	);
 	const lessons: Record<string, Progress> = {};
 	let unknown = 0;
 	let open: string | undefined;
 	while (!bytes.isAtEnd) {
-		const lesson = known.get(bytes.hex(LESSON_HASH_BYTES));
+		const edition = known.get(bytes.hex(LESSON_HASH_BYTES));
 		const own = bytes.part(bytes.number());
-		if (lesson === undefined) {
+		if (!edition) {
 			unknown++;
 			continue;
 		}
-		const ids = steps.get(lesson)!;
+		const { lesson, ids } = edition;
 		const here = ids[own.number() - 1] ?? '';
 		const since = own.number();
 		const tries = own.number();

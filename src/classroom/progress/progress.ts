@@ -1,4 +1,5 @@
 import type { Step } from '../../core/lesson/lesson-types.ts';
+import { currentStepId, renamedStepId, withCurrentKeys, type StepIds } from '../../core/lesson/step-ids.ts';
 
 export interface Answer {
 	/** Index of the selected choice, or -1 if the question was skipped. */
@@ -59,25 +60,20 @@ export function withAnswersByPrediction(progress: Progress): Progress {
 	return { ...progress, answers: Object.fromEntries(answers) as Progress['answers'] };
 }
 
-/** Migrates progress to a lesson's current step IDs, using each step's former IDs in `was`. */
-export function withCurrentStepIds(
-	progress: Progress,
-	steps: readonly { id: string; was?: readonly string[] }[]
-): Progress {
-	const names = new Map(steps.flatMap(({ id, was = [] }) => was.map((old) => [old, id])));
-	if (names.size === 0) return progress;
-	const name = (step: string): string => names.get(step) ?? step;
-	const all = (ids: readonly string[]): string[] => [...new Set(ids.map(name))];
-	const renamed = (numbers: Readonly<Record<string, number>>): Record<string, number> =>
-		Object.fromEntries(Object.entries(numbers).map(([id, number]) => [id.replace(/^[^/]*/, name), number]));
+/**
+ * Migrates progress to a lesson's current step IDs. What belongs to a step that was merged into another keeps its old ID,
+ * because marks in the old edition depend on it.
+ */
+export function withCurrentStepIds(progress: Progress, steps: readonly StepIds[]): Progress {
+	if (!steps.some(({ was, movedAnswers }) => was?.length || movedAnswers)) return progress;
+	const all = (ids: readonly string[]): string[] => [...new Set(ids.map((id) => renamedStepId(steps, id)))];
+	const renamed = <T>(values: Readonly<Record<string, T>>): Record<string, T> => withCurrentKeys(values, steps);
 	return {
-		step: name(progress.step),
+		step: currentStepId(steps, progress.step),
 		done: all(progress.done),
 		assisted: all(progress.assisted),
 		...(progress.skipped && { skipped: all(progress.skipped) }),
-		answers: Object.fromEntries(
-			Object.entries(progress.answers).map(([key, answer]) => [key.replace(/^[^/]*/, name), answer])
-		),
+		answers: renamed(progress.answers),
 		...(progress.first && { first: renamed(progress.first) }),
 		...(progress.reached && { reached: renamed(progress.reached) }),
 		...(progress.tries && { tries: renamed(progress.tries) }),

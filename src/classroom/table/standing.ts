@@ -1,4 +1,5 @@
 import type { Mark } from '../../core/grading/marks.ts';
+import { currentStepId, type StepIds } from '../../core/lesson/step-ids.ts';
 import type { ClassTexts } from '../../languages/en/class.ts';
 import { withCurrentStepIds, type Progress } from '../progress/progress.ts';
 import type { Report } from '../uploads/report.ts';
@@ -11,7 +12,7 @@ export type StepState = 'done' | 'assisted' | 'skipped' | 'todo';
 export interface ClassLesson {
 	id: string;
 	title: string;
-	steps: readonly { id: string; title: string; /** The step's former IDs. */ was?: readonly string[] }[];
+	steps: readonly (StepIds & { title: string })[];
 }
 
 interface StepPosition {
@@ -101,8 +102,9 @@ function reportedPosition(
 	progress: readonly (Progress | undefined)[]
 ): StepPosition | undefined {
 	const lesson = lessons.findIndex(({ id }) => id === at?.lesson);
+	const { steps = [] } = lessons[lesson] ?? {};
 	const open = at?.step ?? progress[lesson]?.step;
-	const step = lessons[lesson]?.steps.findIndex(({ id }) => open === undefined || id === open) ?? -1;
+	const step = steps.findIndex(({ id }) => open === undefined || id === currentStepId(steps, open));
 	return step < 0 ? undefined : { lesson, step };
 }
 

@@ -1,5 +1,7 @@
+import type { Steps } from '../../classroom/progress/code.ts';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { earlierSteps, withKnownMerges } from '../../site/editions.ts';
 import { findLessons, readLesson } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 import { printable } from './marks-text.ts';
@@ -19,7 +21,7 @@ export class Course {
 	lesson(id: string): Lesson {
 		const file = this.found.files.find((one) => one.id === id);
 		if (!file) throw new InputError(`there's no lesson ${printable(id)}. If it's one of your own, use --lessons DIR`);
-		const lesson = this.read.get(id) ?? asInput(() => readLesson(file, this.found.course));
+		const lesson = this.read.get(id) ?? asInput(() => withKnownMerges(readLesson(file, this.found.course)));
 		this.read.set(id, lesson);
 		return lesson;
 	}
@@ -36,8 +38,9 @@ export class Course {
 		});
 	}
 
-	steps(): Map<string, string[]> {
-		return new Map(this.ids.map((id) => [id, this.lesson(id).steps.map((step) => step.id)]));
+	steps(): Steps {
+		const lessons = this.ids.map((id) => this.lesson(id));
+		return new Map(lessons.map((one) => [one.id, [one.steps.map(({ id }) => id), ...earlierSteps(one)]]));
 	}
 }
 

@@ -1,6 +1,7 @@
 import { variantOf } from '../lesson/incident/variant.ts';
 import { lessonRecording } from '../lesson/run/lesson-recording.ts';
 import type { Lesson } from '../lesson/lesson-types.ts';
+import { currentStepId } from '../lesson/step-ids.ts';
 import { SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
 
 /**
@@ -60,8 +61,8 @@ export interface ReplayResult {
 	/** IDs of the completed steps whose solution the learner viewed first. */
 	assisted: string[];
 	/**
-	 * IDs of all steps in the graded lesson edition, which share the lesson's points. `done` may also contain steps of
-	 * other editions.
+	 * IDs of all steps in the graded lesson edition, which share the lesson's points, also if some have been merged
+	 * since. `done` may also contain steps of other editions.
 	 */
 	steps?: string[];
 	doubts: Doubt[];
@@ -76,10 +77,6 @@ export const unconfirmed = (doubt: Doubt): ReplayResult => ({ done: [], assisted
 export const seededLesson = (lesson: Lesson, seed: number): Lesson =>
 	variantOf(lesson, lesson.seedFixed ? lesson.seed : seed);
 
-/** Returns the current ID of a step that may have been renamed. */
-export const currentStepId = ({ steps }: Pick<Lesson, 'steps'>, step: string): string =>
-	steps.find(({ was }) => was.includes(step))?.id ?? step;
-
 /**
  * Returns a recording that combines the learner's inputs with the initial state of the teacher's lesson. Both grading
  * and the teacher's playback use this recording.
@@ -89,6 +86,6 @@ export function withLessonCluster({ inputs, end }: Recording, lesson: Lesson): R
 		!('machine' in input) || lesson.cluster.machines.some(({ name }) => name === input.machine);
 	const own = inputs
 		.filter(hasMachine)
-		.map((input) => (input.type === 'step' ? { ...input, step: currentStepId(lesson, input.step) } : input));
+		.map((input) => (input.type === 'step' ? { ...input, step: currentStepId(lesson.steps, input.step) } : input));
 	return { ...lessonRecording(lesson), madeBy: SWARMLAB_VERSION, inputs: own, end };
 }

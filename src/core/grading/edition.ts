@@ -101,6 +101,10 @@ function editionStep(step: Step, isIncident: boolean): EditionStep {
 	};
 }
 
+/** Returns the different lists of step IDs that these editions have. */
+export const stepLists = (editions: readonly ArchivedEdition[]): string[][] =>
+	[...new Set(editions.map(({ edition }) => edition.steps.map(({ id }) => id).join(' ')))].map((ids) => ids.split(' '));
+
 /** Caches the edition hashes, which the page needs on every save. */
 const names = new WeakMap<Lesson, string>();
 

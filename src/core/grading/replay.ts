@@ -6,17 +6,12 @@ import type { Play } from '../lesson/run/player.ts';
 import type { LessonRunner } from '../lesson/run/runner.ts';
 import { entersStep, isMark } from '../lesson/run/test-marks.ts';
 import { testStep } from '../lesson/run/test-step.ts';
+import { currentStepId, renamedStepId, withMerges } from '../lesson/step-ids.ts';
 import { DAY_MS, type Input, type Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import {
-	withLessonCluster,
-	currentStepId,
-	unconfirmed,
-	type Attempt,
-	type Doubt,
-	type ReplayResult
-} from './attempt.ts';
+import { withLessonCluster, unconfirmed, type Attempt, type Doubt, type ReplayResult } from './attempt.ts';
 import { chooseEdition, type OtherEditions } from './choose-edition.ts';
+import { stepLists } from './edition.ts';
 import { ownSteps } from './own-steps.ts';
 import { keystrokeSamples } from './rhythm.ts';
 import { SIMULATION_NAME } from './simulation-name.ts';
@@ -63,7 +58,9 @@ export function* replayAttempts(
 		rhythm: keystrokeSamples(attempts.map((one) => one.recording))
 	};
 	const { done, assisted, doubts } = result;
-	const currentId = (step: string): string => currentStepId(written, step);
+	const { editions = [] } = options;
+	const today = withMerges(written.steps, editions === 'unavailable' ? [] : stepLists(editions));
+	const currentId = (step: string): string => renamedStepId(today, step);
 	/** Maps each claimed step to the version change, if any, that could explain a failed replay. */
 	const claimed = new Map<string, Excuse>();
 	const graded: { steps: string[]; isKnown: boolean }[] = [];
@@ -79,7 +76,7 @@ export function* replayAttempts(
 	try {
 		for (const attempt of attempts) {
 			const { recording } = attempt;
-			const { lesson, isKnown, fitting } = chooseEdition(written, options.editions ?? [], attempt);
+			const { lesson, isKnown, fitting } = chooseEdition(written, editions, attempt);
 			// Only note a wrong seed here. `compareClass` later checks whether it belongs to a classmate.
 			if (recording.seed !== (lesson.seedFixed ? lesson.seed : seed))
 				doubts.push({ kind: 'seed', seed: recording.seed });
@@ -89,7 +86,7 @@ export function* replayAttempts(
 			graded.push({ steps: ids.map(currentId), isKnown });
 			// Only confirm steps that the learner's browser marked as done. Other steps may have been played automatically,
 			// which the inputs don't always show.
-			const counted = attempt.done.map((step) => currentStepId(lesson, step));
+			const counted = attempt.done.map((step) => currentStepId(lesson.steps, step));
 			const wanted = ids.filter((step) => counted.includes(step) && !done.includes(currentId(step)));
 			const own = withLessonCluster(recording, fitting[0] ?? lesson);
 			const hasChanged = fitting.length > 0 && attempt.simulation !== SIMULATION_NAME;
@@ -148,7 +145,7 @@ export function* replayAttempts(
 	if (!best) return result;
 	// Flag an incomplete result if an edition is unknown, because that edition may have had fewer steps.
 	if (shareOf(best) < 1 && graded.some(({ isKnown }) => !isKnown))
-		doubts.push({ kind: options.editions === 'unavailable' ? 'offline' : 'edition' });
+		doubts.push({ kind: editions === 'unavailable' ? 'offline' : 'edition' });
 	return { ...result, steps: best };
 }
 

@@ -1,4 +1,5 @@
 // Types for parsed lessons, which are plain data. All HTML fields come from our own Markdown renderer.
+import type { StepIds } from './step-ids.ts';
 import type { LanguageTag } from '../locale/languages.ts';
 import type { Blocks } from './parse/blocks.ts';
 import type { Reads } from './expressions/reads.ts';
@@ -218,12 +219,9 @@ export interface ActionCaption {
 	line: number;
 }
 
-export interface Step {
-	id: string;
+export interface Step extends StepIds {
 	/** Former IDs of this step, so that saved progress and links still work after a rename. */
 	was: string[];
-	/** The IDs of the questions that have moved into this step, by their former `answerKey`. */
-	movedAnswers?: Record<string, string>;
 	/** The IDs of the sections that this step follows, in its chapter's `source`. */
 	sections?: string[];
 	title: string;
@@ -299,6 +297,8 @@ export interface Lesson {
 	summary: string;
 	/** What the lesson is based on: a URL, the short name of an article that the course follows, or ''. */
 	source: string;
+	/** The titles of the sections in the chapter's `source`, by ID. */
+	sections?: Record<string, string>;
 	minutes: number;
 	/** The part of `minutes` that the side trips take. */
 	sideMinutes?: number;

@@ -11,6 +11,8 @@ export const practice = {
 				? 'Review your predictions, or practise'
 				: 'Practise on an incident',
 	following: (title: string, summary: string): string => `Next is “${title}”. ${summary}`,
+	deeper: 'To go deeper: ',
+	place: (section: string, article: string): string => `“${section}” in ${article}`,
 	canSolve: 'You can now solve this incident:',
 	hasSolved: "You've solved this incident, and can try another variant:",
 	note: 'This is practice on new machines. Your progress and your earlier work are kept.',

@@ -7,6 +7,8 @@ export const practice: PracticeTexts = {
 	more: (hasPredictions, hasIncident) =>
 		!hasIncident ? '回顾你的预测' : hasPredictions ? '回顾你的预测，或者再练一练' : '用故障排查练一练',
 	following: (title, summary) => `下一课是“${title}”：${summary}`,
+	deeper: '想深入了解：',
+	place: (section, article) => `《${article}》中的“${section}”`,
 	canSolve: '现在你能排查这个故障了：',
 	hasSolved: '这个故障你已经修好过，可以换个变体再试：',
 	note: '这次练习用的是新机器，你的进度和之前的操作都会保留。',

@@ -1,3 +1,4 @@
+import { questionsIn, type Step } from '../../core/lesson/lesson-types.ts';
 import { unknownWord } from '../../core/lesson/lesson-error.ts';
 import { YamlNode } from '../../core/lesson/yaml/yaml-node.ts';
 import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
@@ -40,8 +41,8 @@ interface Known {
 	lessons: readonly string[];
 	/** The figures in the site's essays, with their switches and sliders. References to other essays aren't validated. */
 	figures: ReadonlyMap<string, readonly string[]>;
-	/** The steps that have a question, for each lesson of the site. */
-	questions: ReadonlyMap<string, readonly string[]>;
+	/** The steps of each lesson of the site. */
+	steps: ReadonlyMap<string, readonly Step[]>;
 }
 
 const MINUTES_PER_DAY = 24 * 60;
@@ -84,7 +85,7 @@ export function parsePlans(text: string, file: string, known: Known): WrittenPla
 	return valuesOf(root.need('plans')).map(readPlan);
 }
 
-function readActivity(field: YamlNode, { lessons, figures, questions }: Known): Activity {
+function readActivity(field: YamlNode, { lessons, figures, steps }: Known): Activity {
 	field.map(['title', 'vote', 'review', 'sandbox', 'figures', 'discuss', 'stuck']);
 	const id = field.name;
 	if (!field.has('title') && !lessons.includes(id))
@@ -103,15 +104,26 @@ function readActivity(field: YamlNode, { lessons, figures, questions }: Known): 
 	for (const key of ['title', 'sandbox', 'discuss', 'stuck'] as const)
 		if (field.has(key)) activity[key] = readText(field.need(key));
 	// A site can lack the lesson, and then it doesn't offer the plan.
-	if (!questions.has(id) && !field.has('title')) return activity;
+	if (!steps.has(id) && !field.has('title')) return activity;
 	for (const key of ['vote', 'review'] as const) {
 		if (!field.has(key)) continue;
-		const steps = field.need(key);
-		activity[key] = (Array.isArray(steps.value) ? steps.list() : [steps]).map((step) =>
-			readReference(step, questions.get(id) ?? [], 'step with a question called')
-		);
+		const named = field.need(key);
+		const polls = Array.isArray(named.value) ? named.list() : [named];
+		activity[key] = [...new Set(polls.flatMap((poll) => readPoll(poll, steps.get(id) ?? [])))];
 	}
 	return activity;
+}
+
+/** Returns the step that has a poll's question today. A former step that has lost its question has no poll anymore. */
+function readPoll(poll: YamlNode, steps: readonly Step[]): string | [] {
+	const name = String(poll.value);
+	const asking = steps.filter((step) => questionsIn(step).length > 0).map(({ id }) => id);
+	if (asking.includes(name)) return name;
+	const heir =
+		steps.find(({ movedAnswers = {} }) => Object.keys(movedAnswers).some((key) => key.startsWith(`${name}/`))) ??
+		steps.find(({ was }) => was.includes(name));
+	if (!heir) return readReference(poll, asking, 'step with a question called');
+	return asking.includes(heir.id) ? heir.id : [];
 }
 
 function readFigure(item: YamlNode, figures: Known['figures']): WrittenFigure[] {

@@ -4,7 +4,7 @@ import { lessonsOfPlan, type PlanFigure, type PlanSlot, type ReadyPlan } from '.
 import type { Course } from '../../core/lesson/course/course.ts';
 import { figuresOf, type Figure, type Setting } from '../../core/lesson/figure/figure.ts';
 import { valueControls } from '../../core/lesson/figure/settings.ts';
-import { questionsIn, type Lesson } from '../../core/lesson/lesson-types.ts';
+import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { inLanguage, type Language } from '../../core/locale/languages.ts';
 import { fileIn, readText, type LessonFile } from '../find-lessons.ts';
 import { parsePlans, type WrittenFigure, type WrittenPlan } from './parse-plans.ts';
@@ -38,14 +38,10 @@ export function readyPlans(
 		figures: new Map([...figures].map(([name, figure]) => [name, valueControls(figure).map((control) => control.name)]))
 	};
 	// A folder's votes were written for its own lessons, so they don't apply to a lesson that another folder has replaced.
-	const questionsFor = (folder: string): Map<string, string[]> => {
+	const stepsFor = (folder: string): Map<string, Step[]> => {
 		const isReplaced = (id: string): boolean =>
 			existsSync(join(folder, id)) && !files.some(({ path }) => dirname(path) === join(folder, id));
-		return new Map(
-			lessons
-				.filter(({ id }) => !isReplaced(id))
-				.map(({ id, steps }) => [id, steps.flatMap((step) => (questionsIn(step).length > 0 ? step.id : []))])
-		);
+		return new Map(lessons.filter(({ id }) => !isReplaced(id)).map(({ id, steps }) => [id, steps]));
 	};
 	const planFigure = ({ name, ask, vary, isOptional }: WrittenFigure): PlanFigure => {
 		const figure = figures.get(name)!;
@@ -83,9 +79,7 @@ export function readyPlans(
 	};
 	return [...new Set(files.map(({ path }) => dirname(dirname(path))))]
 		.flatMap((folder) => fileIn(folder, 'class-plans.yaml') ?? [])
-		.flatMap((path) =>
-			parsePlans(readText(path), shownPath(path), { ...known, questions: questionsFor(dirname(path)) })
-		)
+		.flatMap((path) => parsePlans(readText(path), shownPath(path), { ...known, steps: stepsFor(dirname(path)) }))
 		.map(({ id, title, summary, objectives, days, homework }) => ({
 			id,
 			title: inLanguage(title, language),

@@ -286,6 +286,12 @@ describe('after an update', () => {
 		]);
 	});
 
+	it('steps that have been merged since still count one by one', () => {
+		const merged = { ...LESSON, steps: [{ ...LESSON.steps[1]!, was: ['create'] }, LESSON.steps[2]!] };
+		expect(replayed([honest], merged, having(LESSON))).toEqual({ done: ALL, steps: ALL, assisted: [], doubts: [] });
+		expect(replayed([ana().solve(0, 1).kept], merged, having(LESSON))).toMatchObject({ done: ['create'], steps: ALL });
+	});
+
 	it('the mark comes from the edition in which the learner got furthest', () => {
 		expect(replayed([honest, ana(today).solve(0, 1).kept], today, having(LESSON))).toMatchObject({
 			steps: earlier,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { withCurrentStepIds } from '../../../src/classroom/progress/progress.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
+import { withMerges } from '../../../src/core/lesson/step-ids.ts';
 
 const lesson = (...headings: string[]) =>
 	parseLesson(
@@ -46,5 +47,31 @@ describe("a step's former ID", () => {
 			skipped: ['two'],
 			answers: { 'one/predict': { choice: 1, sure: 'guess' } }
 		});
+	});
+});
+
+describe('a merged step', () => {
+	const quiz = (was: string): string =>
+		`\n\n\`\`\`quiz\nask: Why?\nchoices: ["[x] A => So.", "B => So."]\nwas: ${was}\n\`\`\``;
+	const after = (heading: string, done: string[], answers = {}) =>
+		withCurrentStepIds(
+			{ step: 'one', done, assisted: [], answers },
+			withMerges(lesson(heading).steps, [['one', 'two']])
+		);
+
+	it("isn't ticked by its first half", () => {
+		expect(after('Both {#two was="one"}', ['one'])).toMatchObject({ step: 'two', done: ['one'] });
+		expect(after('Both {#both was="one two"}', ['one'])).toMatchObject({ step: 'both', done: ['one'] });
+		expect(after('Both {#both was="one two"}', ['one', 'two']).done).toContain('both');
+	});
+
+	it('only takes the answers to the question that it has kept', () => {
+		const [first, second] = [0, 1].map((choice) => ({ choice, sure: 'fairly' }));
+		const { answers } = after(`Both {#two was="one"}${quiz('one/quiz')}`, [], {
+			'one/quiz': first,
+			'one/predict': second
+		});
+		expect(answers).toEqual({ 'two/one-quiz': first, 'one/predict': second });
+		expect(() => lesson(`Both {#two}${quiz('one')}`)).toThrow("`was` names the question's earlier step");
 	});
 });

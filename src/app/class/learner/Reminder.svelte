@@ -18,7 +18,7 @@
 		if (unsent === 0) return;
 		askToPersist();
 		// Skip the reminder on pages that already show the assignment's status.
-		if (['home', 'contents', 'class'].includes(router.route.page)) return;
+		if (['home', 'contents', 'article', 'class'].includes(router.route.page)) return;
 		const { due } = course.assignment!;
 		const run = (): void => {
 			notices.note = undefined;

@@ -3,6 +3,7 @@
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { assignedSeed, assignmentKey, type Assignment } from '../../../core/grading/assignment.ts';
 import { pointsFor } from '../../../core/grading/marks.ts';
+import { renamedStepId } from '../../../core/lesson/step-ids.ts';
 import { headOf } from '../../catalog/site-index.ts';
 import type { Learner } from '../../storage/progress/learner.ts';
 import { withoutEarlierSolutions } from '../../storage/progress/seen-solutions.ts';
@@ -51,11 +52,9 @@ export function assignmentProgress({ course, saving, settings }: AppContext): Le
 		const seed = course.seedOf(id);
 		if (seed === undefined) return [];
 		const { title, steps } = headOf({ languages }, settings.lessonLanguage);
-		const kept = recordedSteps(saving.worlds, id, seed);
+		const kept = recordedSteps(saving.worlds, id, seed).map((step) => renamedStepId(steps, step));
 		const { done = [], skipped = [], assisted = [], step: left } = progress[id] ?? {};
-		const recorded = steps
-			.filter(({ id, was = [] }) => [id, ...was].some((step) => kept.includes(step)))
-			.map(({ id }) => id);
+		const recorded = steps.map(({ id }) => id).filter((id) => kept.includes(id));
 		const points = pointsFor(recorded.filter((step) => !assisted.includes(step)).length, steps.length);
 		const at = steps.findIndex(({ id }) => id === left);
 		const passed = steps.filter(({ id }, i) => i < at || done.includes(id) || skipped.includes(id));

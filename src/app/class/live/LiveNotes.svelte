@@ -178,7 +178,7 @@
 					<p>{t.outside(name)}</p>
 					<button class="button small" onclick={() => app.go({ page: 'class', link: plan })}>{t.join}</button>
 				</div>
-			{:else if page === 'home' || page === 'contents'}
+			{:else if page === 'home' || page === 'contents' || page === 'article'}
 				<div class="note">
 					<Icon name="eye" size={18} />
 					<p>{t.inside(name)} <a class="jump" href="#/class/learners">{t.more}</a></p>

@@ -29,7 +29,7 @@ export function writeSuspendData(
 	const whole = JSON.stringify(progress);
 	if (whole.length <= MAX_LENGTH - PREFIX_LENGTH) return whole;
 	const signature = { learner, saved: new Date().toISOString() };
-	return writeCode({ [id]: progress }, signature, new Map([[id, steps.map((step) => step.id)]]));
+	return writeCode({ [id]: progress }, signature, new Map([[id, [steps.map((step) => step.id)]]]));
 }
 
 /**

@@ -1,7 +1,9 @@
-<!-- @component Lists the books and articles that chapters follow. Each title leads to its next unfinished lesson. -->
+<!-- @component Lists the books and articles that chapters follow. A title leads to its page, or else to a lesson. -->
 <script lang="ts">
+	import { writeRoute } from '../../routing/route.ts';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import type { ChapterView } from '../../catalog/overview.ts';
+	import { languageOfName } from './article.ts';
 
 	let { chapters }: { chapters: readonly ChapterView[] } = $props();
 	const settings = useSettings();
@@ -18,8 +20,13 @@
 				{const done = $derived(rows.filter(({ state }) => state === 'done').length)}
 				{const minutes = $derived(rows.reduce((sum, row) => sum + row.minutes, 0))}
 				<li>
-					<a href="#/lesson/{lesson.id}" title={source!.title}>
-						<cite lang={/\p{Script=Han}/u.test(source!.name) ? 'zh' : undefined}>{source!.name}</cite>
+					<a
+						href={writeRoute(
+							source!.hasPage ? { page: 'article', chapter: id } : { page: 'lesson', lesson: lesson.id, step: '' }
+						)}
+						title={source!.title}
+					>
+						<cite lang={languageOfName(source!.name)}>{source!.name}</cite>
 						<small>{title} · {done > 0 ? t.done(done, rows.length) : t.size(rows.length, minutes)}</small>
 					</a>
 				</li>

@@ -92,7 +92,7 @@
 				{/each}
 			</ol>
 			<p class="surprise"><Surprise rows={chapter.rows} /></p>
-			<Credit source={chapter.source} />
+			<Credit {chapter} />
 		</section>
 	{/each}
 {/snippet}

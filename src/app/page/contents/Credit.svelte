@@ -1,15 +1,19 @@
-<!-- @component Credits the material that a chapter is based on, with a link if there is one. -->
+<!-- @component Credits the material that a chapter is based on, with a link to its page or its original. -->
 <script lang="ts">
 	import type { ChapterView } from '../../catalog/overview.ts';
+	import { writeRoute } from '../../routing/route.ts';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 
-	let { source }: Pick<ChapterView, 'source'> = $props();
+	let { chapter }: { chapter: ChapterView } = $props();
+	let { id, source } = $derived(chapter);
 	const settings = useSettings();
 </script>
 
 {#if source}
 	<p class="credit">
-		{settings.t.home.source}{#if source.url}<a href={source.url} target="_blank" rel="noreferrer">
+		{settings.t.home.source}{#if source.hasPage}<a href={writeRoute({ page: 'article', chapter: id })}>
+				{source.title}
+			</a>{:else if source.url}<a href={source.url} target="_blank" rel="noreferrer">
 				{source.title}
 			</a>{:else}{source.title}{/if}
 	</p>

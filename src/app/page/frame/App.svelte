@@ -22,6 +22,7 @@
 	import SheetLayout from './layouts/SheetLayout.svelte';
 	import NoticeBar from './NoticeBar.svelte';
 	import {
+		ARTICLE_PAGE,
 		CHEAT_SHEET,
 		CLASS_PAGES,
 		COURSE_PAGES,
@@ -74,6 +75,7 @@
 		const names = {
 			lesson: lessonNav.lesson?.title ?? '',
 			contents: t.top.contents,
+			article: t.top.article,
 			class: t.top.class,
 			drill: t.top.drill,
 			'cheat-sheet': t.top.cheatSheet
@@ -107,6 +109,9 @@
 	{#if router.route.page === 'home' || router.route.page === 'contents'}
 		{const pages = $derived(COURSE_TITLES.current && COURSE_PAGES.current)}
 		{#if pages && router.route.page === 'home'}<pages.Home />{:else if pages}<pages.Contents />{/if}
+	{:else if router.route.page === 'article'}
+		{const article = $derived(COURSE_TITLES.current && ARTICLE_PAGE.current)}
+		{#if article}<article.default route={router.route} />{/if}
 	{:else if router.route.page === 'class'}
 		{const pages = $derived(COURSE_TITLES.current && CLASS_PAGES.current)}
 		{#if pages}<pages.default link={router.route.link} />{/if}

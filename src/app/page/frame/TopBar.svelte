@@ -26,7 +26,7 @@
 	let title = $derived.by(() => {
 		const { page } = router.route;
 		if (page === 'home') return settings.t.home.title;
-		if (page === 'contents' || page === 'class' || page === 'drill') return t[page];
+		if (page === 'contents' || page === 'article' || page === 'class' || page === 'drill') return t[page];
 		if (page === 'cheat-sheet') return t.cheatSheet;
 		return page === 'start' || page === 'sandbox' ? t.sandbox : (lessonNav.lesson?.title ?? '');
 	});

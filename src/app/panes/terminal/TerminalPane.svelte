@@ -11,6 +11,7 @@
 	import EditorBeside from './EditorBeside.svelte';
 	import FirstPrompt from './FirstPrompt.svelte';
 	import { acceptDroppedFiles } from './add-files.ts';
+	import { machinesNamedIn } from './named-machines.ts';
 	import { PANES } from './panes.ts';
 	import { CATCHING_UP, SMALL_SCREEN } from './lazy.ts';
 	import PastNote from './notes/PastNote.svelte';
@@ -86,6 +87,12 @@
 		return closed.filter((tab) => !uses[tab] && !opened.includes(tab));
 	});
 
+	let named = $derived.by(() => {
+		if (!app.workspace.isQuiet) return undefined;
+		const machines = session.shape?.machines.map(({ name }) => name) ?? [];
+		return machinesNamedIn(lessonNav.guide.open, machines);
+	});
+
 	function openTab(tab: SideTab): void {
 		opened = [...opened, tab];
 		if (tab === 'files') session.files.show();
@@ -134,7 +141,7 @@
 				{columns}
 				panes={panes.filter((name) => !waiting.includes(name))}
 				editor={waiting.includes('files') ? undefined : editor}
-				isQuiet={app.workspace.isQuiet}
+				{named}
 			/>
 			{#if !isEmbedded}<TerminalMenu {session} takesFiles={hasFiles} {waiting} onopen={openTab} />{/if}
 		</div>

@@ -16,11 +16,11 @@
 		panes: readonly PaneName[];
 		/** The editor's position relative to the terminal, or undefined if editing is disabled. */
 		editor: 'closed' | 'beside' | 'instead' | undefined;
-		/** True in a puzzle, where a large cluster's machines wait in the menu. */
-		isQuiet: boolean;
+		/** In a puzzle, the machines that it names. The others of a large cluster wait in the menu. */
+		named: readonly string[] | undefined;
 	}
 
-	let { session, offered, columns, panes, editor, isQuiet }: Props = $props();
+	let { session, offered, columns, panes, editor, named }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.terminal);
 	let terminals = $derived(session.terminals);
@@ -37,13 +37,13 @@
 			});
 	});
 	let shown = $derived(terminals.shown || tabs[0]?.name);
-	/** The most machines that all keep their tabs in a puzzle. With more, the two latest and the menu take that room. */
+	/** The most machines that all keep their tabs in a puzzle. With more, only the named and the two latest do. */
 	const FEW = 3;
 	let latest: readonly (string | undefined)[] = [];
 	let listed = $derived.by(() => {
 		latest = [shown, latest.find((name) => name !== shown) ?? tabs.find(({ name }) => name !== shown)?.name];
-		if (!isQuiet || tabs.length <= FEW) return tabs;
-		return tabs.filter(({ name }) => latest.includes(name) || columns.includes(name));
+		if (!named || tabs.length <= FEW) return tabs;
+		return tabs.filter(({ name }) => [latest, columns, named].some((list) => list.includes(name)));
 	});
 	let pane = $derived(editor === 'instead' ? undefined : terminals.pane);
 	let hasTerminals = $derived(editor !== 'instead' && !pane);

@@ -1,4 +1,5 @@
 import { createSubscriber } from 'svelte/reactivity';
+import type { StepIds } from '../../../core/lesson/step-ids.ts';
 import { parseStored, storage, type PageStorage } from '../storage.ts';
 import {
 	isProgress,
@@ -25,7 +26,7 @@ export class ProgressStore {
 	 */
 	constructor(
 		private readonly lessons: readonly string[],
-		private readonly stepsOf: (lesson: string) => readonly { id: string; was?: readonly string[] }[],
+		private readonly stepsOf: (lesson: string) => readonly StepIds[],
 		private readonly store: PageStorage = storage
 	) {}
 

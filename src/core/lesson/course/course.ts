@@ -1,4 +1,5 @@
-import type { LanguageTag } from '../../locale/languages.ts';
+import { SOURCE_LANGUAGE, type LanguageTag } from '../../locale/languages.ts';
+import { unknownWord } from '../lesson-error.ts';
 import type { Glossary } from './glossary.ts';
 import { BROWSER_PROBLEM, type LessonDefaults } from '../parse/parse.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
@@ -18,8 +19,8 @@ export interface Credit {
 	/** The source's bare title, for the start page's list of articles. */
 	name?: Record<LanguageTag, string>;
 	url?: string;
-	/** The source's sections, in its own order. Steps name the ones that they follow. */
-	sections?: { id: string; title: Record<LanguageTag, string> }[];
+	/** The titles of the source's sections by ID, in its own order. Steps name the ones that they follow. */
+	sections?: Record<string, Record<LanguageTag, string>>;
 }
 
 export interface Chapter {
@@ -39,6 +40,8 @@ export interface Course {
 	glossary: Glossary;
 	/** The incidents to suggest after each lesson, by lesson ID. The most relevant incident comes first. */
 	incidents?: Map<string, string[]>;
+	/** The section of an article that goes deeper than a lesson, by lesson ID. */
+	deeper?: Map<string, { chapter: string; section: string }>;
 	/** The IDs of the chapters' lessons that `core` leaves out. Undefined if the course has no `core`. */
 	electives?: string[];
 	/** The lessons of each earlier core. Whoever has finished one of these lists has still finished the core. */
@@ -72,7 +75,7 @@ export function parseCourse(text: string, file: string): Course {
 		const id = String(chapter.get('id').value);
 		const { title, summary } = chapter.value as Chapter;
 		const source = chapter.has('source') && readSource(chapter.get('source'));
-		const sections = source && source.sections && { sections: source.sections.map((section) => section.id) };
+		const sections = source && source.sections && { sections: source.sections };
 		course.chapters.push({
 			id,
 			title,
@@ -85,6 +88,7 @@ export function parseCourse(text: string, file: string): Course {
 			course.defaults.set(lesson, { ...common, ...(chapter.get('defaults').value ?? {}), ...sections, chapter: id });
 	}
 	if (root.has('incidents')) course.incidents = readIncidents(root.get('incidents'));
+	if (root.has('deeper')) course.deeper = readDeeper(root.get('deeper'), course.chapters);
 	const listed = [...course.defaults.keys()];
 	const core = root.has('core') && readCore(root.get('core'), 'core', listed);
 	if (core) course.electives = listed.filter((id) => !core.includes(id));
@@ -166,11 +170,22 @@ function readSource(source: YamlNode): Credit {
 function readSections(sections: YamlNode): NonNullable<Credit['sections']> {
 	const problem = '`sections` must give each section an ID and a title, such as `setup: Set up the servers`.';
 	if (!sections.isMap) sections.fail(problem);
-	return sections
-		.entries()
-		.map(([id, title]) =>
-			/^[a-z][a-z0-9-]*$/.test(id) && (title.isMap || typeof title.value === 'string')
-				? { id, title: title.value as Record<LanguageTag, string> }
-				: title.fail(problem)
-		);
+	const entries = sections.entries().map(([id, title]) => {
+		if (!/^[a-z][a-z0-9-]*$/.test(id) || !(title.isMap || typeof title.value === 'string')) title.fail(problem);
+		return [id, title.isMap ? title.value : { [SOURCE_LANGUAGE]: title.value }];
+	});
+	return Object.fromEntries(entries) as NonNullable<Credit['sections']>;
+}
+
+function readDeeper(deeper: YamlNode, chapters: readonly Chapter[]): NonNullable<Course['deeper']> {
+	if (!deeper.isMap) deeper.fail('`deeper` must give each lesson a section, such as `my-lesson: my-chapter/setup`.');
+	const places = chapters.flatMap(({ id, source }) => Object.keys(source?.sections ?? {}).map((one) => `${id}/${one}`));
+	return new Map(
+		deeper.entries().map(([lesson, place]) => {
+			const name = String(place.value);
+			if (!places.includes(name)) place.fail(unknownWord(`there's no section \`${name}\``, name, places));
+			const [chapter = '', section = ''] = name.split('/');
+			return [lesson, { chapter, section }];
+		})
+	);
 }

@@ -1,4 +1,4 @@
-import type { LanguageTag } from '../../locale/languages.ts';
+import { inLanguage, type LanguageTag } from '../../locale/languages.ts';
 import { DEFAULT_ERA, type EraId } from '../../era/era.ts';
 import { hasEra, unknownEraMessage } from '../../era/eras.ts';
 import { expandAdvice, type Advice } from '../course/advice.ts';
@@ -27,8 +27,8 @@ export interface LessonDefaults {
 	minutes?: number;
 	browser?: unknown;
 	chapter: string;
-	/** The IDs of the sections in the chapter's `source`. */
-	sections?: string[];
+	/** The titles of the sections in the chapter's `source`, by ID. */
+	sections?: Record<string, Record<LanguageTag, string>>;
 	/** Reusable hints from advice.yaml. */
 	advice?: Advice;
 }
@@ -82,8 +82,10 @@ export function parseLesson(
 const isRepository = (name: unknown): name is string =>
 	typeof name === 'string' && /^[a-z\d][a-z\d_./-]*\*?$/.test(name);
 
-function checkSections({ steps }: Lesson, known: readonly string[], { report }: Mistakes): void {
-	for (const { sections = [], line } of steps)
+function addSections(lesson: Lesson, titles: NonNullable<LessonDefaults['sections']>, { report }: Mistakes): void {
+	const known = Object.keys(titles);
+	lesson.sections = Object.fromEntries(known.map((id) => [id, inLanguage(titles[id]!, lesson.language)]));
+	for (const { sections = [], line } of lesson.steps)
 		for (const id of sections.filter((one) => !known.includes(one)))
 			report(line, unknownWord(`the chapter's \`source\` has no section \`${id}\``, id, known));
 }
@@ -188,7 +190,7 @@ export function buildLesson(
 	new BodyParser(lesson, mistakes, machines, advised, definitions).parse(parts, front['difficulty'] !== undefined);
 	if (lesson.steps.length === 0)
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
-	if (defaults.sections) checkSections(lesson, defaults.sections, mistakes);
+	if (defaults.sections) addSections(lesson, defaults.sections, mistakes);
 	// Skip the incident's validation after parse errors, which would be reported again as missing fences.
 	if (mistakes.count === before || front['difficulty'] === undefined)
 		mistakes.recover(() => readIncident(lesson, front, lineOf, mistakes));

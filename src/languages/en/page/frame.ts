@@ -6,6 +6,7 @@ export const frame = {
 		contents: 'Contents',
 		licenses: 'Open-source licences',
 		errors: 'Look up an error',
+		article: 'Read along',
 		cheatSheet: 'Cheat sheet',
 		drill: 'Fire drill',
 		sandbox: 'Sandbox',

@@ -161,6 +161,8 @@ export const lesson = {
 		nextAnyway: 'Skip this step',
 		nextLesson: (title: string): string => `Next lesson: ${title}`,
 		challenge: 'Challenge',
+		follows: (sections: readonly string[]): string => `Article: ${sections.join(', ')}`,
+		addition: 'Not in the article',
 		sideTrip: {
 			offer: (title: string): string => `Optional side trip: ${title}`,
 			named: (title: string): string => `${title} (side trip)`

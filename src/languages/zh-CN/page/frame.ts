@@ -9,6 +9,7 @@ export const frame: Pick<
 		contents: '目录',
 		licenses: '开源许可',
 		errors: '报错速查',
+		article: '对照原文',
 		cheatSheet: '速查表',
 		drill: '故障演练',
 		sandbox: '沙盒',

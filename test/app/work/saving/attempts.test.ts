@@ -141,7 +141,7 @@ it("importing a file restores its owner's recordings, and flags progress that be
 });
 
 it("the flag on somebody else's progress survives files and codes, even via a browser without a learner's name", () => {
-	const steps = new Map([['one', ['a', 'b']]]);
+	const steps = new Map([['one', [['a', 'b']]]]);
 	const nameless = browser();
 	loadProgress(ticks('a'), 'Ana', nameless.allProgress, undefined);
 	const file = signedFile(nameless.all, {});

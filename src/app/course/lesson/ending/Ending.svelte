@@ -9,6 +9,7 @@
 	import { checksOf, type Lesson, type Prediction, type Step } from '../../../../core/lesson/lesson-types.ts';
 	import { expectedResult } from '../../../../core/lesson/questions/judge.ts';
 	import type { PredictionResult } from '../../../../core/lesson/questions/prediction-result.ts';
+	import { inLanguage } from '../../../../core/locale/languages.ts';
 	import { isEmbedded } from '../../../routing/address.ts';
 	import { PRACTICE_STEP, writeRoute } from '../../../routing/route.ts';
 	import { useApp } from '../../../state/app-state.svelte.ts';
@@ -40,6 +41,16 @@
 		if (isEmbedded || lessonNav.isPractice || !lessonNav.isSimulated) return undefined;
 		const entry = app.course.entries.find(({ id }) => id === followingLesson(app)?.id);
 		return entry && headOf(entry, settings.lessonLanguage);
+	});
+	let deeper = $derived.by(() => {
+		if (isEmbedded || lessonNav.isPractice || !lessonNav.isSimulated) return undefined;
+		const { entries } = app.course;
+		const place = entries.find(({ id }) => id === lesson.id)?.deeper;
+		const source = place && entries.find(({ chapter }) => chapter?.id === place.chapter)?.chapter!.source;
+		if (!source) return undefined;
+		const { lessonLanguage } = settings;
+		const section = inLanguage(source.sections![place.section]!, lessonLanguage);
+		return { place, text: t.place(section, inLanguage(source.name ?? source.title, lessonLanguage)) };
 	});
 	let missed = $derived(
 		missedPredictions(
@@ -122,6 +133,9 @@
 			</div>
 		{/if}
 		{#if following}<p class="following">{t.following(following.title, following.summary)}</p>{/if}
+		{#if deeper}
+			<p class="deeper">{t.deeper}<a href={writeRoute({ page: 'article', ...deeper.place })}>{deeper.text}</a></p>
+		{/if}
 		{#if remember && hasClosing}
 			<details class="remember" ontoggle={reveal}>
 				<summary>{t.keyPoints}</summary>

@@ -1,5 +1,5 @@
 <!--
-	@component The lesson's progress bar, which opens the list of steps. Jumps that restart the machines, or
+	@component The lesson's progress bar, which opens the list of steps, and the step's place in its article. Jumps that restart the machines, or
 	that play a project's solution, need confirmation.
 -->
 <script lang="ts">
@@ -7,6 +7,7 @@
 	import type { CellView } from '../../../catalog/overview.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { LESSON_EXTRAS } from '../lazy.ts';
+	import { writeRoute } from '../../../routing/route.ts';
 	import Popover from '../../../ui/widgets/Popover.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../state/app-state.svelte.ts';
@@ -92,6 +93,15 @@
 			</button>
 		{/each}
 	</Popover>
+	{#if lesson.sections}
+		{const { sections = [] } = $derived(lesson.steps[lessonNav.step]!)}
+		<a
+			class="section"
+			href={writeRoute({ page: 'article', chapter: lesson.chapter, ...(sections[0] && { section: sections[0] }) })}
+		>
+			{sections.length > 0 ? t.follows(sections.map((id) => lesson.sections![id]!)) : t.addition}
+		</a>
+	{/if}
 </nav>
 {#if jump !== undefined}
 	{const index = $derived(jump)}
@@ -122,6 +132,10 @@
 	.progress {
 		position: relative;
 		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		justify-content: space-between;
+		column-gap: 0.75rem;
 		min-height: 2rem;
 		margin: -0.25rem 0 0.375rem;
 		color: var(--ink-3);
@@ -136,6 +150,15 @@
 		white-space: nowrap;
 	}
 
+	.section {
+		padding-block: 0.25rem;
+		color: inherit;
+		text-decoration: underline;
+		text-decoration-color: var(--line-2);
+		text-underline-offset: 0.2em;
+	}
+
+	.section:hover,
 	.steps:hover {
 		color: var(--ink);
 	}
