@@ -1013,7 +1013,11 @@ export type TraceEvent =
 			/** All engines that the scheduler considered. */
 			nodes: string[];
 			/** What the scheduler knew about those nodes, in the same order. Memory is in bytes. */
-			known?: NotInJson<{ labels: Readonly<Record<string, string>>; usedMemory: number; totalMemory: number }[]>;
+			known?: NotInJson<
+				{ labels: Readonly<Record<string, string>>; containers: number; usedMemory: number; totalMemory: number }[]
+			>;
+			/** The memory that the container reserves, in bytes. */
+			memory?: NotInJson<number>;
 			passes: {
 				/** True if this pass enforced soft constraints and affinities. */
 				soft: boolean;

@@ -5,7 +5,7 @@ import { saveValue, loadValue } from '../storage/storage.ts';
 import type { DiagramChoice } from './diagram-choice.svelte.ts';
 
 /** The panels that stay closed until a step or the learner opens them. */
-export type OptionalPanel = 'log' | 'beliefs' | 'images' | 'timeline';
+export type OptionalPanel = 'log' | 'beliefs' | 'disks' | 'images' | 'timeline';
 
 /** The properties of the current step that determine which panels are open. */
 export interface ShownStep {
@@ -94,6 +94,8 @@ export class Workspace {
 	/** Opens or closes a panel, and saves the choice. A closed panel reopens when another step requests it. */
 	setOpen(extra: OptionalPanel, on: boolean): void {
 		const others = this.chosen.filter((one) => one !== extra);
+		// The disks take the place of Raft's other panels, and have no switch of their own.
+		if (on && (extra === 'log' || extra === 'beliefs')) this.closedIn.disks = this.step()?.key ?? '';
 		this.chosen = on ? [...others, extra] : others;
 		this.closedIn[extra] = on ? '' : (this.step()?.key ?? '');
 		saveValue('extras', this.chosen);

@@ -122,7 +122,7 @@ function linkProblems(step: Step, lesson: Lesson, tally: Tally): string[] {
 	tally['CI-11'] += links.length + pictures.length + [...html.matchAll(/data-(?:term|points-at)=/g)].length;
 	const lost = links.filter(
 		(href) =>
-			!/^(https?:\/\/|#\/lesson\/)[^/]+/.test(href) &&
+			!/^(https?:\/\/|#\/(lesson|article)\/)[^/]+/.test(href) &&
 			href !== '#/drill' &&
 			!lesson.steps.some(({ id }) => href === `#${id}`) &&
 			!isEssayLink(href, lesson)

@@ -3,7 +3,6 @@ import type { ClassicViewModel } from '../../core/view/classic/architecture.ts';
 import type { DiscoveryBackend, DiscoveryViewModel } from '../../core/view/classic/discovery.ts';
 import type { DecisionModel, DecisionRow, ScheduleViewModel } from '../../core/view/classic/schedule.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
-import { number } from '../../core/view/text/classic.ts';
 import { resourceText } from '../../core/view/text/findings.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
@@ -95,14 +94,14 @@ function decisionTable(decision: DecisionModel, language: Language): TextTable {
 	const premises = decision.rows.map((row) => premisesText(row, language));
 	return {
 		caption: `${decision.container || decision.image}${colon}${decision.asks.join(' ') || texts.asksNothing}`,
-		head: [texts.node, ...filters, `${texts.weight} (${decision.strategy})`, texts.rank],
-		rows: decision.rows.map(({ node, passed, weight, rank, isChosen }, row) => ({
+		head: [texts.node, ...filters, texts.containers, `${texts.rank} (${decision.strategy})`],
+		rows: decision.rows.map(({ node, passed, containers, rank, isChosen }, row) => ({
 			key: node,
 			cells: [
 				[node, isChosen && '←', premises[row] && `(${premises[row]})`].filter(Boolean).join(' '),
 				...filters.map((_, i) => (i < passed ? texts.passed : i === passed ? texts.stopped : '')),
-				weight === undefined ? (passed === filters.length ? texts.noRoom : '') : number(weight),
-				rank === 0 ? '' : String(rank)
+				String(containers),
+				rank > 0 ? String(rank) : passed === filters.length ? texts.noRoom : ''
 			],
 			seq: decision.seq
 		}))
@@ -110,12 +109,12 @@ function decisionTable(decision: DecisionModel, language: Language): TextTable {
 }
 
 /** Builds the text alternative of the discovery diagram, with tables of each backend's entries, writers and readers. */
-export function discoveryText({ places }: DiscoveryViewModel, language: Language): TextAlternative {
+export function discoveryText({ places, hosts }: DiscoveryViewModel, language: Language): TextAlternative {
 	const { discovery: texts, comma, colon } = CLUSTER_TEXTS[language].classic;
 	const count = (of: (place: DiscoveryBackend) => readonly unknown[]): number =>
 		places.reduce((sum, place) => sum + of(place).length, 0);
 	const tables = places.flatMap((place): TextTable[] => {
-		const name = [texts.place[place.kind], texts.where(place), ...place.names].join(comma);
+		const name = [texts.title(place), ...place.names].join(comma);
 		const all: TextTable[] = [
 			{
 				caption: `${name}${colon}${texts.entry.caption}`,
@@ -151,6 +150,12 @@ export function discoveryText({ places }: DiscoveryViewModel, language: Language
 		];
 		return all.filter(({ rows }) => rows.length > 0);
 	});
+	const rows = hosts.map(({ machine, state }) => ({
+		key: machine,
+		cells: [machine, texts.host[state]],
+		seq: undefined
+	}));
+	if (rows.length > 0) tables.push({ ...texts.hosts, rows });
 	const sentence =
 		places.length === 0
 			? texts.empty.title

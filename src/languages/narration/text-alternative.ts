@@ -107,6 +107,22 @@ export function raftText(view: RaftViewModel, language: Language, now = 0, isAsk
 	return { sentence: raftSentence(view, language, isAsked), tables };
 }
 
+/** Adds what each disk gives away to the Raft diagram's text alternative. */
+export function withDisks(
+	{ sentence, tables }: TextAlternative,
+	{ disks }: RaftViewModel,
+	language: Language,
+	isAsked = false
+): TextAlternative {
+	const t = CLUSTER_TEXTS[language].raft.disk;
+	const rows = disks.map((disk) => ({
+		key: disk.machine,
+		cells: [disk.machine, t.content[disk.kind][0]!, isAsked ? '' : t.loss(disk)[0]!],
+		seq: undefined
+	}));
+	return { sentence, tables: rows.length > 0 ? [{ ...t.table, rows }, ...tables] : tables };
+}
+
 /** Lists the machines' labels that the rows show, if there are any. */
 export function labelTables({ nodeRows }: ReplicasViewModel, language: Language): TextTable[] {
 	const { machine, comma } = CLUSTER_TEXTS[language];

@@ -9,6 +9,7 @@ test('existing URLs keep their routes, and a URL without a fragment opens the st
 		['#/', { page: 'home' }],
 		['#/contents', { page: 'contents' }],
 		['#/contents/deep-dive', { page: 'contents' }],
+		['#/article/deep-dive/lock', { page: 'article', chapter: 'deep-dive', section: 'lock' }],
 		['#/sandbox', { page: 'start' }],
 		['#/sandbox/run', { page: 'sandbox' }],
 		['#/lesson', lesson('')],

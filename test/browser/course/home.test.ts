@@ -41,8 +41,8 @@ describe('the start page', () => {
 		]);
 		const articles = await page.locator('.articles a').all();
 		expect(await Promise.all(articles.map((link) => link.getAttribute('href')))).toEqual(
-			['deep-dive-build', 'access-mesh', 'classic-swarm', 'pi-swarm-mode', 'quick-start-swarm'].map(
-				(id) => `#/lesson/${id}`
+			['deep-dive', 'accessing-services', 'classic-swarm', 'pi-swarm-mode', 'quick-start'].map(
+				(id) => `#/article/${id}`
 			)
 		);
 		expect((await articles.at(-1)!.boundingBox())!.y).toBeLessThan(700);

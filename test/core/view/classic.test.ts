@@ -81,7 +81,7 @@ describe('the diagrams of classic Swarm', () => {
 	});
 
 	test('discovery shows each store or list, with its keys, their remaining lifetimes, and its writers and readers', () => {
-		const { places } = discoveryViewModel(classic, now());
+		const { places, hosts } = discoveryViewModel(cluster, now());
 		expect(places.map(({ kind, where }) => [kind, where])).toEqual([
 			['nodes', ''],
 			['etcd', 'kv']
@@ -94,8 +94,28 @@ describe('the diagrams of classic Swarm', () => {
 		expect(etcd.entries[0]!.share).toBeLessThan(1);
 		expect(etcd.writers.map(({ machine }) => machine)).toEqual(['laptop']);
 		expect(etcd.readers.map(({ machine, how }) => [machine, how])).toEqual([['kv', 'watch']]);
-		expect(list.entries).toHaveLength(3);
+		expect(etcd.entries[0]).toMatchObject({ host: 'node-0', writer: 'laptop' });
+		expect(list.entries.map(({ host, writer }) => host + writer)).toEqual(['node-0', 'node-1', 'node-2']);
+		expect(hosts.map(({ state }) => state)).toEqual(['listed', 'listed', 'listed']);
 		expect(list.readers.map(({ machine, how }) => [machine, how])).toEqual([['swarm', 'once']]);
+	});
+
+	test('a decision shows how full each host was, and what the container adds', () => {
+		const bench = new ClassicWorld('1.2.5');
+		bench.manage();
+		for (const name of ['one', 'two']) bench.run('laptop', `docker run -d --name ${name} -m 512m redis`);
+		const { rows } = scheduleViewModel(bench.world.view.classic).decision!;
+		const loads = rows.map(({ containers, memory, isChosen }) => [
+			containers,
+			memory?.reserved,
+			memory?.wanted,
+			isChosen
+		]);
+		expect(loads.toSorted()).toEqual([
+			[0, 0, 512, false],
+			[0, 0, 512, true],
+			[1, 512, 512, false]
+		]);
 	});
 
 	test("a host that a new manager has never reached is labelled with its machine's name", () => {
@@ -118,13 +138,13 @@ describe('the diagrams of classic Swarm', () => {
 		const alternatives = [
 			classicText(classicViewModel(cluster, now()), language),
 			scheduleText(scheduleViewModel(classic), language),
-			discoveryText(discoveryViewModel(classic, now()), language)
+			discoveryText(discoveryViewModel(cluster, now()), language)
 		];
 		const cells = alternatives.flatMap(({ tables }) =>
 			tables.flatMap(({ rows }) => rows.map((row) => row.cells.join(' ')))
 		);
 		for (const { sentence } of alternatives) expect(sentence).not.toBe('');
-		expect(alternatives.map(({ tables }) => tables.length)).toEqual([3, 2, 5]);
+		expect(alternatives.map(({ tables }) => tables.length)).toEqual([3, 2, 6]);
 		expect(cells.some((row) => row.startsWith('node-0 ←'))).toBe(true);
 		expect(cells.some((row) => row.includes('/c/docker/swarm/nodes/192.168.0.42:2375'))).toBe(true);
 		for (const { tables } of alternatives)

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
-import { checksOf } from '../../../src/core/lesson/lesson-types.ts';
+import { headOf } from '../../../src/app/catalog/site-index.ts';
+import { sectionsOf } from '../../../src/app/page/contents/article.ts';
+import { checksOf, mainSteps } from '../../../src/core/lesson/lesson-types.ts';
+import { isPuzzle } from '../../../src/core/lesson/puzzle.ts';
 import { findLessons } from '../../../src/site/find-lessons.ts';
+import { courseEntries } from '../../../src/site/lesson-files.ts';
 import { coverageRows, isSkill, syllabusSkills } from './coverage.ts';
 import { courseLesson } from '../course.ts';
 
 /** The articles that the course covers. Each of their rows in coverage.yaml must be taught. */
 const ARTICLES = ['pi-swarm-mode', 'swarm-mode-quick-start', 'deep-dive', 'classic-swarm', 'accessing-services'];
-const { files } = findLessons(['lessons']);
+const { files, course } = findLessons(['lessons']);
 const lessons = files.map(courseLesson);
 
 test.each(ARTICLES)('every row of coverage.yaml for %s is taught by some step', (article) => {
@@ -19,6 +23,30 @@ test.each(ARTICLES)('every row of coverage.yaml for %s is taught by some step', 
 	expect(rows.size).toBeGreaterThan(0);
 	expect([...rows.keys()].filter((row) => !taught.has(row))).toEqual([]);
 	expect([...taught].filter((row) => !rows.has(row))).toEqual([]);
+});
+
+const articles = course.chapters.filter(({ source }) => source?.sections);
+
+test.each(articles)('each section of $id has a step, and its page lists every step', ({ id, lessons: ids, source }) => {
+	const entries = courseEntries(ids, lessons, course);
+	const sections = sectionsOf(entries, 'en', () => undefined);
+	const followed = sections.filter(({ steps }) => steps.some(({ isAddition }) => !isAddition));
+	expect(followed.map((section) => section.id)).toEqual(Object.keys(source!.sections!));
+	const listed = sections.flatMap(({ steps }) => steps.map((step) => `${step.lesson}/${step.id}`));
+	const all = entries.flatMap((entry) => headOf(entry).steps.map((step) => `${entry.id}/${step.id}`));
+	expect(new Set(listed), id).toEqual(new Set(all));
+});
+
+test("every article has a page, and each core lesson's ending leads to one", () => {
+	expect(articles).toHaveLength(ARTICLES.length);
+	const core = [...course.defaults.keys()].filter((id) => !course.electives!.includes(id));
+	expect([...course.deeper!.keys()]).toEqual(core);
+});
+
+test('every lesson about an article has a puzzle before its end', () => {
+	const own = lessons.filter(({ source, language }) => ARTICLES.includes(source) && language === 'en');
+	expect(own).toHaveLength(19);
+	expect(own.filter(({ steps }) => !mainSteps(steps).slice(0, -1).some(isPuzzle)).map(({ id }) => id)).toEqual([]);
 });
 
 /** Every skill in a step's `covers` list, with that step's location. */

@@ -32,6 +32,8 @@ export interface DiagramProps {
 	log?: boolean;
 	/** True if the Raft diagram should also show each manager's own view of the cluster. */
 	beliefs?: boolean;
+	/** True if the Raft diagram should show what each machine's disk gives away, instead of timers and messages. */
+	disks?: boolean;
 	/** Set while `source` is a moment of a story. */
 	still?: StillOf<ClusterView> | undefined;
 	/** The moments of the current story that have only just happened, for the live diagram to point out. */

@@ -83,6 +83,7 @@
 					images={show.includes('images')}
 					log={show.includes('log')}
 					beliefs={show.includes('beliefs')}
+					disks={show.includes('disks')}
 					{still}
 					{live}
 					{subject}

@@ -36,6 +36,7 @@
 	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
 	let beliefs = $derived(workspace.isOpen('beliefs'));
+	let disks = $derived(workspace.isOpen('disks'));
 	let still = $derived.by(() => {
 		const shown = session.selection.still;
 		// A manager's view and an incident replace the moment's cluster, and can't show what the moment knows.
@@ -85,6 +86,7 @@
 		{images}
 		{log}
 		{beliefs}
+		{disks}
 		{still}
 		{recent}
 		{live}

@@ -60,6 +60,7 @@
 			images={figure.show.includes('images')}
 			log={figure.show.includes('log')}
 			beliefs={figure.show.includes('beliefs')}
+			disks={figure.show.includes('disks')}
 			{isAsked}
 			{live}
 			{watch}

@@ -132,7 +132,7 @@ export class ContainerCreator {
 			name,
 			image: config.Image ?? '',
 			request,
-			asks: describeRequirements(requirements)
+			requirements
 		});
 		if (!engine) throw decision.error ?? new SwarmError('No nodes available in the cluster');
 		const pending = pendingOf(engine, config, name, requirements);
@@ -176,7 +176,7 @@ export class ContainerCreator {
 		{ passes }: Decision,
 		nodes: readonly SchedulerNode[],
 		engine: ManagedEngine | undefined,
-		{ name, image, request, asks }: { name: string; image: string; request: number; asks: string[] }
+		{ name, image, request, requirements }: { name: string; image: string; request: number; requirements: Requirements }
 	): void {
 		const { sim, machine, listenAddress: listens, strategyName } = this.cluster.context;
 		sim.trace.emit({
@@ -186,10 +186,18 @@ export class ContainerCreator {
 			n: request,
 			container: name,
 			image,
-			asks,
+			asks: describeRequirements(requirements),
 			strategy: strategyName,
 			nodes: this.cluster.members().map((each) => each.name),
-			known: new JsonOmitted(nodes.map(({ labels, usedMemory, totalMemory }) => ({ labels, usedMemory, totalMemory }))),
+			known: new JsonOmitted(
+				nodes.map(({ labels, containers, usedMemory, totalMemory }) => ({
+					labels,
+					containers: containers.length,
+					usedMemory,
+					totalMemory
+				}))
+			),
+			memory: new JsonOmitted(requirements.memory),
 			passes: passes.map(({ soft, filters, ranking, error }) => ({
 				soft,
 				filters,

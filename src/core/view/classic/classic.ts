@@ -43,7 +43,7 @@ export interface ClassicManager {
 /** A scheduling decision: how a node was chosen for a container. */
 export type ClassicDecision = Pick<
 	Event<'classic.schedule'>,
-	'manager' | 'n' | 'container' | 'image' | 'asks' | 'strategy' | 'nodes' | 'known' | 'passes' | 'node'
+	'manager' | 'n' | 'container' | 'image' | 'asks' | 'strategy' | 'nodes' | 'known' | 'memory' | 'passes' | 'node'
 > & { at: number; seq: number };
 
 /** A client's request to a classic Swarm manager. */
@@ -150,7 +150,7 @@ export class ClassicView {
 				return;
 			}
 			case 'classic.schedule': {
-				const { manager, n, container, image, asks, strategy, nodes, known, passes, node, t: at, seq } = event;
+				const { manager, n, container, image, asks, strategy, nodes, known, memory, passes, node, t: at, seq } = event;
 				const decision = {
 					manager,
 					n,
@@ -160,6 +160,7 @@ export class ClassicView {
 					strategy,
 					nodes,
 					...(known && { known }),
+					...(memory && { memory }),
 					passes,
 					node,
 					at,

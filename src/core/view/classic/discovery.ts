@@ -1,4 +1,6 @@
-import type { ClassicView, StaticList } from './classic.ts';
+import type { ClusterView } from '../cluster.ts';
+import { conditionOf, type MachineMark } from '../machine-mark.ts';
+import type { StaticList } from './classic.ts';
 
 export type DiscoveryKind = 'token' | 'consul' | 'etcd' | 'zk' | 'file' | 'nodes';
 
@@ -8,12 +10,23 @@ export type DiscoveryKind = 'token' | 'consul' | 'etcd' | 'zk' | 'file' | 'nodes
  */
 export interface DiscoveryViewModel {
 	places: DiscoveryBackend[];
+	/** The Docker hosts, and any other machine that has tried to register an address. */
+	hosts: DiscoveryHost[];
+}
+
+export interface DiscoveryHost {
+	machine: string;
+	condition: MachineMark['condition'];
+	/** In the first backend, the machine registers its own address, only others' addresses, is just listed, or is missing. */
+	state: 'registered' | 'agent' | 'listed' | 'missing';
 }
 
 export interface DiscoveryBackend {
 	/** Unique key, made from the backend's kind and its machine or URL. */
 	key: string;
 	kind: DiscoveryKind;
+	/** True for a file or a list of addresses, which only people can change. */
+	isStatic: boolean;
 	/** The machine that runs the backend, 'hub' for Docker Hub, or '' for a file or static list. */
 	where: string;
 	/** What identifies the lists in this backend: the cluster tokens on Docker Hub, or a file's or static list's URL. */
@@ -30,6 +43,9 @@ export interface DiscoveryEntry {
 	/** The entry's key, or '' if the backend is a file or static list. */
 	key: string;
 	value: string;
+	/** The machine that has this address, and the one whose agent registers it. Each is '' if there's none. */
+	host: string;
+	writer: string;
 	/** True if the entry is the managers' leader lock rather than an engine's address. */
 	isLock: boolean;
 	/** Time until the entry expires, or undefined if it never does. */
@@ -54,22 +70,44 @@ const HOW: Readonly<Record<DiscoveryKind, 'watch' | 'poll' | 'once'>> = {
 	zk: 'watch'
 };
 
-export function discoveryViewModel(
-	{ keys, tokens, lists, agents, managers }: ClassicView,
-	now: number
-): DiscoveryViewModel {
+export function discoveryViewModel(cluster: ClusterView, now: number): DiscoveryViewModel {
+	const { keys, tokens, lists, agents, managers } = cluster.classic;
+	const hostAt = (address: string): string =>
+		[...cluster.machines].find(([name, one]) => [name, one.address].includes(address.split(':')[0]!))?.[0] ?? '';
 	const places = new Map<string, DiscoveryBackend>();
 	const place = (kind: DiscoveryKind, where: string, url = ''): DiscoveryBackend => {
 		const key = `${kind} ${where}${url}`;
 		const names = kind === 'token' ? [...tokens] : url ? [url] : [];
 		let found = places.get(key);
 		if (!found)
-			places.set(key, (found = { key, kind, where, names, entries: [], refused: undefined, readers: [], writers: [] }));
+			places.set(
+				key,
+				(found = {
+					key,
+					kind,
+					isStatic: url !== '',
+					where,
+					names,
+					entries: [],
+					refused: undefined,
+					readers: [],
+					writers: []
+				})
+			);
 		return found;
 	};
 	const addStatic = ({ entries }: DiscoveryBackend, value: string, seq?: number): void => {
 		if (!entries.some((one) => one.value === value))
-			entries.push({ key: '', value, isLock: false, leftMs: undefined, share: undefined, seq });
+			entries.push({
+				key: '',
+				value,
+				host: hostAt(value),
+				writer: '',
+				isLock: false,
+				leftMs: undefined,
+				share: undefined,
+				seq
+			});
 	};
 	if (tokens.length > 0) place('token', 'hub');
 	for (const [url, { addresses = [], refused }] of lists) {
@@ -81,10 +119,13 @@ export function discoveryViewModel(
 		// Skip entries without an address, such as a token's directory on Docker Hub.
 		if (value === '') continue;
 		const leftMs = endsAt === undefined ? undefined : Math.max(0, endsAt - now);
+		const isLock = /(^|\/)docker\/swarm\/leader$/.test(key);
 		at.entries.push({
 			key,
 			value,
-			isLock: /(^|\/)docker\/swarm\/leader$/.test(key),
+			host: isLock ? '' : hostAt(value),
+			writer: '',
+			isLock,
 			leftMs,
 			share: leftMs === undefined ? undefined : Math.min(1, leftMs / ttlMs),
 			seq
@@ -103,12 +144,28 @@ export function discoveryViewModel(
 		const at = named(url);
 		at.readers.push({ manager, machine, url, how: HOW[at.kind], everyMs: heartbeatMs });
 		// A manager doesn't report what it reads from a file or static list, so infer that from its engines.
-		if (at.kind === 'file' || at.kind === 'nodes')
-			for (const { address, seq } of engines.values()) addStatic(at, address, seq);
+		if (at.isStatic) for (const { address, seq } of engines.values()) addStatic(at, address, seq);
 	}
-	for (const { entries } of places.values()) entries.sort((a, b) => (a.key + a.value < b.key + b.value ? -1 : 1));
-	// Put the newest backends first, because the diagram may not have space for all.
-	return { places: [...places.values()].reverse() };
+	for (const { entries, writers } of places.values()) {
+		entries.sort((a, b) => (a.key + a.value < b.key + b.value ? -1 : 1));
+		for (const entry of entries.filter(({ isLock }) => !isLock))
+			entry.writer = writers.find(({ address }) => address === entry.value)?.machine ?? '';
+	}
+	// Put a refusal and the newest backends first, because the diagram may not have space for all.
+	const sorted = [...places.values()].reverse().sort((a, b) => Number(!a.refused) - Number(!b.refused));
+	return { places: sorted, hosts: sorted[0] ? hostsOf(cluster, sorted[0]) : [] };
+}
+
+function hostsOf(cluster: ClusterView, { entries, refused }: DiscoveryBackend): DiscoveryHost[] {
+	const writers = entries.map(({ writer }) => writer);
+	const stateOf = (machine: string): DiscoveryHost['state'] => {
+		const own = entries.filter(({ host }) => host === machine);
+		if (own.length > 0) return own.some(({ writer }) => writer === machine) ? 'registered' : 'listed';
+		return writers.includes(machine) ? 'agent' : 'missing';
+	};
+	return [...new Set([...[...cluster.classic.hosts].sort(), ...writers, refused?.machine ?? ''])]
+		.filter(Boolean)
+		.map((machine) => ({ machine, condition: conditionOf(cluster, machine), state: stateOf(machine) }));
 }
 
 function kindOf(url: string): DiscoveryKind {

@@ -32,8 +32,10 @@ export interface DecisionRow {
 	node: string;
 	/** The node's labels that the constraints read, such as 'storage=ssd'. */
 	labels: string[];
-	/** The memory that was reserved before this decision, in MiB. It's only set if the container reserves some. */
-	memory: { reserved: number; total: number } | undefined;
+	/** The node's containers before this decision. Like the scheduler, this includes stopped ones. */
+	containers: number;
+	/** The memory that was reserved before, and what the container wants, in MiB. Undefined if nobody reserves any. */
+	memory: { reserved: number; wanted: number; total: number } | undefined;
 	/** Number of filters that the node passed. */
 	passed: number;
 	/** The node's position in the ranking, starting at 1, or 0 if it wasn't ranked. */
@@ -75,7 +77,8 @@ export function scheduleViewModel(
 function decisionModel(decision: ClassicDecision, number: number): DecisionModel {
 	const pass = decision.passes.at(-1) ?? { soft: true, filters: [], ranking: [], error: '' };
 	const keys = decision.asks.flatMap((ask) => /^constraint:([^=!]+)/.exec(ask)?.[1] ?? []);
-	const reservesMemory = decision.asks.some((ask) => ask.startsWith('-m '));
+	const wanted = (decision.memory?.value ?? 0) / MIB;
+	const hasMemory = wanted > 0 || decision.known?.value.some(({ usedMemory }) => usedMemory > 0);
 	const rows = decision.nodes.map((node, i): DecisionRow => {
 		const known = decision.known?.value[i];
 		const place = pass.ranking.findIndex((ranked) => ranked.node === node);
@@ -85,8 +88,9 @@ function decisionModel(decision: ClassicDecision, number: number): DecisionModel
 			labels: Object.entries(known?.labels ?? {}).flatMap(([key, value]) =>
 				keys.includes(key) ? `${key}=${value}` : []
 			),
+			containers: known?.containers ?? 0,
 			memory:
-				known && reservesMemory ? { reserved: known.usedMemory / MIB, total: known.totalMemory / MIB } : undefined,
+				known && hasMemory ? { reserved: known.usedMemory / MIB, wanted, total: known.totalMemory / MIB } : undefined,
 			passed: stoppedAt < 0 ? pass.filters.length : stoppedAt,
 			rank: place + 1,
 			weight: pass.ranking[place]?.weight,

@@ -1,3 +1,4 @@
+import { disksOf, type Disk } from './disks.ts';
 import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
 import type { Exchange } from '../reducers/exchanges.ts';
@@ -46,6 +47,8 @@ export interface RaftViewModel {
 	forwarded: { from: string; to: string } | undefined;
 	/** True if autolock is on. It's false in a single manager's view, which incidents use. */
 	hasAutolock: boolean;
+	/** The disks of the swarm's machines. A single manager's view has none. */
+	disks: Disk[];
 }
 
 export interface RaftManager {
@@ -221,11 +224,12 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 	const reference = beliefs.find((belief) => belief.machine === leader?.machine);
 	if (reference) for (const belief of beliefs) compare(belief, reference);
 	const others = othersOf(view, store, names, shapeOf).map((mark) => ({ mark, side: sideOf(mark.machine) }));
+	const workers = others.filter(({ mark }) => mark.state !== 'none');
 	return {
 		seenBy: view.seenBy,
 		now: view.now,
 		managers,
-		workers: others.filter(({ mark }) => mark.state !== 'none'),
+		workers,
 		outsiders: others.filter(({ mark }) => mark.state === 'none'),
 		hadManagers: [...view.machines.keys()].some((name) => view.seqOf(`raft ${name}`) !== undefined),
 		leader: leader?.machine ?? '',
@@ -255,7 +259,15 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 		troubles: view.faults.links,
 		loss: view.faults.loss.raft,
 		forwarded: forwardedIn(view, managers),
-		hasAutolock: view.seenBy === '' && view.bestStore()?.swarm?.autolock === true
+		hasAutolock: view.seenBy === '' && view.bestStore()?.swarm?.autolock === true,
+		disks:
+			view.seenBy === ''
+				? disksOf(
+						view,
+						managers.map(({ mark }) => mark),
+						workers.map(({ mark }) => mark)
+					)
+				: []
 	};
 }
 

@@ -1,5 +1,5 @@
 import type { ClassicManagerMark, ClassicNode, ClassicRequestLine } from '../classic/architecture.ts';
-import type { DiscoveryEntry, DiscoveryKind, DiscoveryBackend } from '../classic/discovery.ts';
+import type { DiscoveryEntry, DiscoveryHost, DiscoveryKind, DiscoveryBackend } from '../classic/discovery.ts';
 import type { DecisionModel } from '../classic/schedule.ts';
 
 interface Table {
@@ -37,8 +37,8 @@ export interface ClassicTexts {
 		rank: string;
 		passed: string;
 		stopped: string;
-		weight: string;
-		/** Shown instead of a score if the node doesn't have enough resources. */
+		containers: string;
+		/** Shown instead of a rank if the node doesn't have enough resources. */
 		noRoom: string;
 		/** Says how much of a node's memory is reserved. */
 		reserved(amount: string, total: string): string;
@@ -55,19 +55,23 @@ export interface ClassicTexts {
 	};
 	discovery: {
 		place: Readonly<Record<DiscoveryKind, string>>;
-		where(place: DiscoveryBackend): string;
+		/** Names a backend, with the machine that it runs on. */
+		title(place: DiscoveryBackend): string;
+		/** The headings of the hosts, the backends and the managers. Each has alternatives, longest first. */
+		columns: string[][];
+		host: Readonly<Record<DiscoveryHost['state'], string>>;
+		hosts: Table;
 		entry: Table;
 		readers: Table;
 		writers: Table;
 		left(entry: DiscoveryEntry): string;
 		lock: string;
+		shortLock: string;
 		how(reader: DiscoveryBackend['readers'][number]): string;
 		/** Names the manager on a machine, as the subject of `how`. */
 		reader(machine: string): string;
 		nobodyReads: string;
 		noEntries: string;
-		/** Precedes a cluster's token. */
-		token: string;
 		registeredBy(machine: string): string;
 		refused(attempt: NonNullable<DiscoveryBackend['refused']>): string;
 		/** Summarises the diagram. `read` is the number of backends that a manager reads from. */
@@ -80,17 +84,14 @@ export interface ClassicTexts {
 
 export const passedAll = ({ rows, filters }: DecisionModel): number =>
 	rows.filter(({ passed }) => passed === filters.length).length;
-/**
- * Counts the ranked nodes, and those that tie for the best score. `best` is 0 for the random strategy, which has no
- * scores.
- */
+/** Counts the ranked nodes, and those that are as good as the best. `best` is 0 for the random strategy. */
 export function rankedIn({ rows, strategy }: DecisionModel): { ranked: number; best: number } {
 	const ranked = rows.filter(({ rank }) => rank > 0);
-	const top = ranked.find(({ rank }) => rank === 1)?.weight;
-	return {
-		ranked: ranked.length,
-		best: strategy === 'random' ? 0 : ranked.filter(({ weight }) => weight === top).length
-	};
+	const top = ranked.find(({ rank }) => rank === 1);
+	// Swarm's first strategy, binpacking, didn't count containers.
+	const isAsGood = ({ weight, containers }: DecisionModel['rows'][number]): boolean =>
+		weight === top?.weight && (strategy === 'binpacking' || containers === top?.containers);
+	return { ranked: ranked.length, best: strategy === 'random' ? 0 : ranked.filter(isAsGood).length };
 }
 
 /** Returns true if the manager still lists the node as healthy although its engine isn't running. */
@@ -98,6 +99,3 @@ export const isUnnoticed = ({ state, condition }: ClassicNode): boolean => state
 
 /** Returns a manager's role label. Swarm rc1 had no replication, so its role is simply 'manager'. */
 export const roleOf = ({ dialect, role }: ClassicManagerMark): string => (dialect === 'rc1' ? 'manager' : role);
-
-/** Formats a number with a typographic minus sign. */
-export const number = (n: number): string => String(n).replace('-', '−');

@@ -1,11 +1,4 @@
-import {
-	isUnnoticed,
-	number,
-	passedAll,
-	rankedIn,
-	roleOf,
-	type ClassicTexts
-} from '../../../core/view/text/classic.ts';
+import { isUnnoticed, passedAll, rankedIn, roleOf, type ClassicTexts } from '../../../core/view/text/classic.ts';
 import { count, list } from './phrases.ts';
 
 export const classic: ClassicTexts = {
@@ -55,7 +48,7 @@ export const classic: ClassicTexts = {
 		rank: 'Rank',
 		passed: 'passed',
 		stopped: 'ruled out',
-		weight: 'Score',
+		containers: 'Containers before',
 		noRoom: 'out of resources',
 		reserved: (amount, total) => `${amount} of ${total} reserved`,
 		last: 'Decisions',
@@ -78,15 +71,17 @@ export const classic: ClassicTexts = {
 			const who = left === d.rows.length ? (left === 2 ? 'Both' : `All ${left}`) : `${left} of the ${d.rows.length}`;
 			const { ranked, best } = rankedIn(d);
 			const but = ranked < left ? `, but only ${ranked} had enough resources` : '';
-			return best > 1
-				? `${who} nodes passed the filters${but}. ${best === 2 ? 'Two' : best} of them had the best score, and Swarm picked ${d.chosen} for ${what}.`
-				: `${who} nodes passed the filters${but}${but ? '. The' : ', and the'} ${d.strategy} strategy picked ${d.chosen} for ${what}.`;
+			if (best > 1)
+				return `${who} nodes passed the filters${but}. ${best === 2 ? 'Two' : best} of them were equally good, and Swarm picked ${d.chosen} for ${what}.`;
+			const how = { spread: 'prefers empty nodes', random: 'leaves it to chance' }[d.strategy] ?? 'prefers full nodes';
+			return `${who} nodes passed the filters${but}. The ${d.strategy} strategy ${how}, and picked ${d.chosen} for ${what}.`;
 		},
 		rowLabel(d, row) {
 			const at = d.filters[row.passed];
-			if (at !== undefined) return `${row.node}: ruled out by the ${at} filter`;
-			const score = row.weight === undefined ? 'out of resources' : `score ${number(row.weight)}, rank ${row.rank}`;
-			return `${row.node}: passed all filters, ${score}${row.isChosen ? ', chosen' : ''}`;
+			const host = `${row.node}, with ${count(row.containers, 'container')}`;
+			if (at !== undefined) return `${host}: ruled out by the ${at} filter`;
+			const rank = row.rank === 0 ? 'out of resources' : `rank ${row.rank}`;
+			return `${host}: passed all filters, ${rank}${row.isChosen ? ', chosen' : ''}`;
 		},
 		listed: { caption: 'Decisions', head: ['Number', 'Container', 'Node'] }
 	},
@@ -99,13 +94,17 @@ export const classic: ClassicTexts = {
 			file: 'A file',
 			nodes: 'A list of addresses'
 		},
-		where: ({ kind, where }) =>
-			kind === 'token' ? 'hosted by Docker' : where === '' ? 'no separate service' : `on ${where}`,
+		title: ({ kind, where }) =>
+			classic.discovery.place[kind] + (kind === 'token' || where === '' ? '' : ` on ${where}`),
+		columns: [['Docker hosts', 'Hosts'], ['Discovery'], ['Swarm managers', 'Manager']],
+		host: { registered: 'registered', agent: 'only an agent', listed: 'listed', missing: 'not listed' },
+		hosts: { caption: 'Docker hosts', head: ['Host', 'In the first list'] },
 		entry: { caption: 'Keys', head: ['Key', 'Value', 'Expires in'] },
 		readers: { caption: 'Read by', head: ['Manager', 'Machine', 'How'] },
 		writers: { caption: 'Written by', head: ['Agent on', 'Address', 'To'] },
 		left: ({ leftMs }) => (leftMs === undefined ? '' : `${Math.ceil(leftMs / 1000)} s`),
 		lock: "the primary's lock",
+		shortLock: 'lock',
 		how: ({ how, everyMs }) =>
 			({
 				watch: 'is notified of every change',
@@ -113,9 +112,8 @@ export const classic: ClassicTexts = {
 				once: 'read it once when it started'
 			})[how],
 		reader: (machine) => `The manager on ${machine} `,
-		nobodyReads: 'No manager is reading this.',
+		nobodyReads: 'No manager',
 		noEntries: 'No addresses yet.',
-		token: 'Cluster',
 		registeredBy: (machine) => `registered by ${machine}`,
 		refused: ({ machine, address }) => `swarm join on ${machine} can't add ${address} to this list.`,
 		sentence(places, entries, agents, readers, read) {

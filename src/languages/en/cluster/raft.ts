@@ -2,6 +2,7 @@ import type { ArrowKind, TagKind } from '../../../core/view/moments/story.ts';
 import type { Answer } from '../../../core/view/reducers/exchanges.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ManagerSummary, Quorum, RaftManager, RaftViewModel } from '../../../core/view/raft/raft.ts';
+import type { Disk } from '../../../core/view/raft/disks.ts';
 import { isLed, isStranded } from '../../../core/view/raft/leaders.ts';
 import type { LinkFault } from '../../../core/view/reducers/faults.ts';
 import type { Side } from '../../../core/view/sides.ts';
@@ -252,6 +253,24 @@ export const raft = {
 		return side.managers.length === 0
 			? `${who} has no managers. Its tasks keep running, but nobody can manage them`
 			: `${who} is in the minority. Its tasks keep running, but it can't change the swarm`;
+	},
+	/** Each list has alternatives, longest first. */
+	disk: {
+		heading: ["What's on each disk, and what a thief could read", 'A stolen disk'],
+		table: { caption: 'If a disk is stolen', head: ['Machine', 'On the disk', 'Result'] },
+		content: {
+			open: ['Encrypted log, with its key beside it', 'Log and its key'],
+			locked: ['Encrypted log, with its key locked', 'Log, key locked'],
+			worker: ["No copy of Raft's log", 'No log']
+		},
+		loss({ kind, secrets }: Disk): string[] {
+			if (kind === 'locked')
+				return ["A thief can't read it without the unlock key", 'Needs the unlock key', 'Unreadable'];
+			if (kind === 'worker') return ["A thief finds none of the swarm's secrets", 'No secrets'];
+			if (secrets.length === 0) return ['A thief reads the whole log', 'Readable'];
+			const named = list(secrets);
+			return [`A thief reads the log, including ${named}`, `A thief reads ${named}`, `Leaks ${named}`, 'Readable'];
+		}
 	},
 	belief: {
 		head(belief: ManagerSummary): string {

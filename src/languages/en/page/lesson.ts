@@ -161,7 +161,7 @@ export const lesson = {
 		nextAnyway: 'Skip this step',
 		nextLesson: (title: string): string => `Next lesson: ${title}`,
 		challenge: 'Challenge',
-		follows: (sections: readonly string[]): string => `Article: ${sections.join(', ')}`,
+		follows: (section: string): string => `Article: ${section}`,
 		addition: 'Not in the article',
 		sideTrip: {
 			offer: (title: string): string => `Optional side trip: ${title}`,

@@ -1,11 +1,4 @@
-import {
-	isUnnoticed,
-	number,
-	passedAll,
-	rankedIn,
-	roleOf,
-	type ClassicTexts
-} from '../../../core/view/text/classic.ts';
+import { isUnnoticed, passedAll, rankedIn, roleOf, type ClassicTexts } from '../../../core/view/text/classic.ts';
 
 export const classic: ClassicTexts = {
 	name: { classic: 'Swarm 架构图', schedule: '调度图', discovery: '发现服务' },
@@ -51,7 +44,7 @@ export const classic: ClassicTexts = {
 		rank: '排名',
 		passed: '通过',
 		stopped: '被排除',
-		weight: '得分',
+		containers: '已有容器',
 		noRoom: '资源不足',
 		reserved: (amount, total) => `共 ${total}，已预留 ${amount}`,
 		last: '调度记录',
@@ -68,15 +61,16 @@ export const classic: ClassicTexts = {
 			const who = `${d.rows.length} 个节点${left === d.rows.length ? '都' : `中有 ${left} 个`}通过了过滤`;
 			const { ranked, best } = rankedIn(d);
 			const but = ranked < left ? `，但只有 ${ranked} 个有足够的资源` : '';
-			return best > 1
-				? `${who}${but}。其中 ${best} 个得分相同，并列第一，Swarm 为 ${what} 选择了 ${d.chosen}。`
-				: `${who}${but}${but ? '。' : '，'}${d.strategy} 策略为 ${what} 选择了 ${d.chosen}。`;
+			if (best > 1) return `${who}${but}。其中 ${best} 个同样合适，Swarm 为 ${what} 选择了 ${d.chosen}。`;
+			const how = { spread: '优先选空闲的节点', random: '随机挑选节点' }[d.strategy] ?? '优先选较满的节点';
+			return `${who}${but}。${d.strategy} 策略${how}，为 ${what} 选择了 ${d.chosen}。`;
 		},
 		rowLabel(d, row) {
 			const at = d.filters[row.passed];
-			if (at !== undefined) return `${row.node}：被 ${at} 过滤器排除`;
-			const score = row.weight === undefined ? '资源不足' : `得分 ${number(row.weight)}，排名第 ${row.rank}`;
-			return `${row.node}：通过所有过滤器，${score}${row.isChosen ? '，被选中' : ''}`;
+			const host = `${row.node}，已有 ${row.containers} 个容器`;
+			if (at !== undefined) return `${host}：被 ${at} 过滤器排除`;
+			const rank = row.rank === 0 ? '资源不足' : `排名第 ${row.rank}`;
+			return `${host}：通过所有过滤器，${rank}${row.isChosen ? '，被选中' : ''}`;
 		},
 		listed: { caption: '调度记录', head: ['编号', '容器', '节点'] }
 	},
@@ -89,19 +83,22 @@ export const classic: ClassicTexts = {
 			file: '文件',
 			nodes: '地址列表'
 		},
-		where: ({ kind, where }) =>
-			kind === 'token' ? '由 Docker 托管' : where === '' ? '不需要单独的服务' : `在 ${where} 上`,
+		title: ({ kind, where }) =>
+			(kind === 'token' || where === '' ? '' : `${where} 上的 `) + classic.discovery.place[kind],
+		columns: [['Docker 主机', '主机'], ['发现服务'], ['Swarm 管理程序', '管理程序']],
+		host: { registered: '已注册', agent: '替别人注册', listed: '在列表中', missing: '不在列表中' },
+		hosts: { caption: 'Docker 主机', head: ['主机', '在第一个列表中'] },
 		entry: { caption: '键', head: ['键', '值', '剩余时间'] },
 		readers: { caption: '读取方', head: ['管理程序', '机器', '方式'] },
 		writers: { caption: '写入方', head: ['代理所在机器', '地址', '写入位置'] },
 		left: ({ leftMs }) => (leftMs === undefined ? '' : `${Math.ceil(leftMs / 1000)} 秒`),
 		lock: 'primary 的锁',
+		shortLock: '锁',
 		how: ({ how, everyMs }) =>
 			({ watch: '一有变化就会收到通知', poll: `每 ${everyMs / 1000} 秒检查一次`, once: '只在启动时读取一次' })[how],
 		reader: (machine) => `${machine} 上的管理程序`,
-		nobodyReads: '没有管理程序在读取。',
+		nobodyReads: '无人读取',
 		noEntries: '还没有地址。',
-		token: '集群',
 		registeredBy: (machine) => `由 ${machine} 注册`,
 		refused: ({ machine, address }) => `${machine} 上的 swarm join 无法把 ${address} 写入这个列表。`,
 		sentence(places, entries, agents, readers, read) {

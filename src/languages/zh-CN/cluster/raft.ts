@@ -189,6 +189,22 @@ export const raft: ClusterTexts['raft'] = {
 			? `${who}没有管理节点：任务照常运行，但没有节点能管理它们`
 			: `${who}是少数派：任务照常运行，但无法修改集群`;
 	},
+	disk: {
+		heading: ['每块磁盘上有什么，被偷后能读到什么', '磁盘被偷'],
+		table: { caption: '如果磁盘被偷', head: ['机器', '磁盘上的内容', '后果'] },
+		content: {
+			open: ['加密的日志，密钥就在旁边', '日志和密钥'],
+			locked: ['加密的日志，密钥已上锁', '密钥已上锁'],
+			worker: ['没有 Raft 日志', '没有日志']
+		},
+		loss({ kind, secrets }) {
+			if (kind === 'locked') return ['没有解锁密钥，小偷什么也读不到', '需要解锁密钥', '读不到'];
+			if (kind === 'worker') return ['小偷找不到集群的机密', '没有机密'];
+			if (secrets.length === 0) return ['小偷能读到整份日志', '能读到'];
+			const named = list(secrets);
+			return [`小偷能读到整份日志，包括 ${named}`, `小偷能读到 ${named}`, `泄露 ${named}`, '能读到'];
+		}
+	},
 	belief: {
 		head(belief: ManagerSummary): string {
 			if (belief.role === 'stopped') return '已停止';

@@ -148,7 +148,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		nextAnyway: '跳过这一步',
 		nextLesson: (title) => `下一课：${title}`,
 		challenge: '挑战',
-		follows: (sections) => `原文：${sections.join('、')}`,
+		follows: (section) => `原文：${section}`,
 		addition: '原文没有的补充',
 		sideTrip: { offer: (title) => `选学：${title}`, named: (title) => `${title}（选学）` },
 		challengeFirst: '先做挑战',

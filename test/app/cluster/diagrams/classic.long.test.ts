@@ -2,7 +2,7 @@
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
 import ClassicDiagram from '../../../../src/app/cluster/diagrams/classic/ClassicDiagram.svelte';
-import DiscoveryPane from '../../../../src/app/cluster/diagrams/classic/DiscoveryPane.svelte';
+import DiscoveryDiagram from '../../../../src/app/cluster/diagrams/classic/DiscoveryDiagram.svelte';
 import ScheduleDiagram from '../../../../src/app/cluster/diagrams/classic/ScheduleDiagram.svelte';
 import { classicViewModel } from '../../../../src/core/view/classic/architecture.ts';
 import { discoveryViewModel } from '../../../../src/core/view/classic/discovery.ts';
@@ -57,7 +57,7 @@ it('keeps the lines to the client and the nodes after a request, and shows lists
 	world.run('laptop', 'echo 192.168.0.42:2375 > /tmp/hosts; swarm list file:///tmp/hosts');
 	world.run('laptop', 'swarm join --advertise 192.168.0.43:2375 file:///tmp/hosts > /dev/null 2>&1 &');
 	world.wait(1000);
-	expect(discoveryViewModel(view.classic, sim.now).places.find(({ kind }) => kind === 'file')).toMatchObject({
+	expect(discoveryViewModel(view, sim.now).places.find(({ kind }) => kind === 'file')).toMatchObject({
 		entries: [{ value: '192.168.0.42:2375' }],
 		writers: [],
 		refused: { machine: 'laptop', address: '192.168.0.43:2375' }
@@ -76,11 +76,11 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				const given = { size, language, now, speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
 				const swarm = classicViewModel(cluster, now);
 				const schedule = scheduleViewModel(cluster.classic);
-				const discovery = discoveryViewModel(cluster.classic, now);
+				const discovery = discoveryViewModel(cluster, now);
 				const bodies = [
 					render(ClassicDiagram, { props: { ...given, view: swarm } }).body,
 					render(ScheduleDiagram, { props: { ...given, view: schedule } }).body,
-					render(DiscoveryPane, { props: { view: discovery, size, language, onfocus: () => {} } }).body
+					render(DiscoveryDiagram, { props: { ...given, view: discovery } }).body
 				] as const;
 				for (const body of bodies) {
 					expect(body, `${name}, ${size}`).not.toMatch(/NaN|undefined|Infinity/);
@@ -107,6 +107,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				if (size !== 'peek') {
 					const keys = discovery.places.flatMap(({ entries }) => entries.map(({ key, value }) => key || value));
 					expect(all(bodies[2], 'data-key'), name).toEqual(keys);
+					expect(all(bodies[2], 'data-host'), name).toEqual(discovery.hosts.map(({ state }) => state));
 					if (keys.length > 0) expect(bodies[2], name).toContain(discoveryText(discovery, language).sentence);
 				}
 				marks += bodies.reduce((sum, body) => sum + all(body, 'data-mark').length, 0);

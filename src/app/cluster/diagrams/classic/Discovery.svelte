@@ -6,17 +6,17 @@
 	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
-	import DiscoveryPane from './DiscoveryPane.svelte';
+	import DiscoveryDiagram from './DiscoveryDiagram.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
-	let { source, now, speed, form, narrow, language, onpick }: DiagramProps = $props();
+	let { source, now, speed, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/** A rounded time is enough, because the remaining TTLs are shown in whole seconds. */
 	let moment = $derived(coarseTime(now, speed));
-	let view = $derived(discoveryViewModel(source.cluster.classic, moment));
+	let view = $derived(discoveryViewModel(source.cluster, moment));
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => discoveryText(view, language)}>
 	{#snippet drawn(size)}
-		<DiscoveryPane {view} {size} {language} onfocus={onpick} />
+		<DiscoveryDiagram {view} {speed} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}
 </DrawingOrText>

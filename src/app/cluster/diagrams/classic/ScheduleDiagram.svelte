@@ -1,6 +1,6 @@
 <!--
 	@component Shows how standalone Swarm chose a node for a container. Each filter is a column, and each node is a line
-	that ends at the filter that rejected it. Recent decisions are listed beside the drawing.
+	that ends at the filter that rejected it, or at the host with its containers. Recent decisions are listed beside the drawing.
 -->
 <script lang="ts">
 	import type { ScheduleViewModel } from '../../../../core/view/classic/schedule.ts';
@@ -102,8 +102,7 @@
 					{/if}
 				{/each}
 				{#if !peek}
-					<text class="head" x={layout.score.x + layout.score.width / 2} y={layout.headY}>{decision.strategy}</text>
-					<text class="head" x={layout.node.x + layout.node.width / 2} y={layout.headY}>{texts.node}</text>
+					<text class="head" x={layout.node.x + layout.node.width / 2} y={layout.headY}>{decision.strategy}</text>
 				{/if}
 				{#if layout.request}
 					{const box = $derived(layout.request)}
@@ -116,7 +115,7 @@
 						{/each}
 					</g>
 				{/if}
-				{#each decision.rows as row (row.node)}
+				{#each decision.rows as row (`${decision.seq} ${row.node}`)}
 					<ScheduleRow
 						{row}
 						{layout}

@@ -1,15 +1,15 @@
 <!--
-	@component Draws one node's result in a scheduling decision: a check mark for each filter that it passed, followed by
-	its score, or by a cross if it was rejected.
+	@component Draws one node's result in a scheduling decision: a check mark for each filter that it passed, a cross
+	where it was rejected, and the host itself.
 -->
 <script lang="ts">
 	import { fromAction } from 'svelte/attachments';
 	import type { DecisionRow } from '../../../../core/view/classic/schedule.ts';
-	import { number } from '../../../../core/view/text/classic.ts';
 	import type { ScheduleLayout } from './schedule-layout.ts';
 	import { curved } from '../layout/paths.ts';
 	import { firstThatFits } from '../layout/text.ts';
 	import { draw, TIMES } from '../motion.ts';
+	import ScheduleHost from './ScheduleHost.svelte';
 
 	interface Props {
 		row: DecisionRow;
@@ -28,16 +28,11 @@
 	let through = $derived(row.passed === filters.length);
 	let weighed = $derived(through && row.rank > 0);
 	let end = $derived(
-		weighed
-			? layout.node.x - 4
-			: through
-				? layout.score.x + layout.score.width / 2
-				: (layout.filters[row.passed] ?? layout.start)
+		weighed ? layout.node.x - 4 : through ? layout.full : (layout.filters[row.passed] ?? layout.start)
 	);
 	let r = $derived(peek ? 4.5 : 8);
 	let begin = $derived(layout.request ? layout.request.x + layout.request.width + 2 : layout.start - 4);
 	let from = $derived(layout.request ? layout.request.y + layout.request.height / 2 : y);
-	let score = $derived(number(row.weight ?? 0));
 	let boxHeight = $derived(Math.max(12, layout.rowHeight));
 </script>
 
@@ -63,7 +58,7 @@
 	/>
 	{#if !peek}
 		<text class="premises" x={layout.start + 4} y={y - 12}>
-			{firstThatFits([premises], layout.score.x - layout.start - 8, 12)}
+			{firstThatFits([premises], layout.full - layout.start - 8, 12)}
 		</text>
 	{/if}
 	{#each filters as filter, i (filter)}
@@ -77,17 +72,10 @@
 			</g>
 		{/if}
 	{/each}
-	{#if through}
-		{#if weighed && !peek}
-			<rect class="score" x={layout.score.x} y={y - 12} width={layout.score.width} height="24" rx="4" />
-			<text class="weight" x={layout.score.x + layout.score.width / 2} y={y + 4.3}>
-				{firstThatFits([`${score} · #${row.rank}`, score, `#${row.rank}`], layout.score.width - 4, 12)}
-			</text>
-		{:else if !weighed}
-			<g class="stopped" transform="translate({layout.score.x + layout.score.width / 2} {y})">
-				<circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} />
-			</g>
-		{/if}
+	{#if through && !weighed}
+		<g class="stopped" transform="translate({layout.full} {y})">
+			<circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} />
+		</g>
 	{/if}
 	{#if row.isChosen}
 		<rect
@@ -115,9 +103,18 @@
 		height={boxHeight}
 		rx={peek ? 3 : 5}
 	/>
-	<text class={['name', { small: peek }]} x={layout.node.x + layout.node.width / 2} y={y + 4.3}>
-		{firstThatFits([row.node], layout.node.width - 6, peek ? 11 : 12.5, 'mono')}
-	</text>
+	{#if peek}
+		<text class="name" x={layout.node.x + layout.node.width / 2} y={y + 4.3}>
+			{firstThatFits([row.node], layout.node.width - 6, 11, 'mono')}
+		</text>
+	{:else}
+		<ScheduleHost
+			{row}
+			box={{ ...layout.node, y: y - boxHeight / 2, height: boxHeight }}
+			isFull={through && !weighed}
+			{moves}
+		/>
+	{/if}
 	<rect
 		class="ring"
 		x={layout.start - 4}
@@ -171,17 +168,6 @@
 		stroke-linecap: round;
 	}
 
-	.score {
-		fill: var(--panel);
-		stroke: var(--line-2);
-	}
-
-	.chosen .score {
-		fill: var(--honey-soft);
-		stroke: var(--outline);
-		stroke-width: 1.5;
-	}
-
 	text {
 		fill: var(--ink);
 		font: 500 12px/1 var(--sans);
@@ -196,12 +182,7 @@
 	}
 
 	.name {
-		font: 600 12.5px/1 var(--mono);
-	}
-
-	.name.small {
-		font-size: 11px;
-		font-weight: 500;
+		font: 500 11px/1 var(--mono);
 	}
 
 	.node {

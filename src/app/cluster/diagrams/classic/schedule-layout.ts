@@ -24,7 +24,8 @@ export interface ScheduleLayout {
 	/** The x coordinate of the centre of each filter's column. */
 	filters: number[];
 	column: number;
-	score: { x: number; width: number };
+	/** The x coordinate at which a node without enough resources is ruled out. */
+	full: number;
 	node: { x: number; width: number };
 	/** The y coordinate of each row's centre, indexed by node name. */
 	rows: Map<string, number>;
@@ -32,8 +33,7 @@ export interface ScheduleLayout {
 }
 
 /**
- * Lays out a scheduling decision from left to right: the request, one column per filter, the scores, and the node
- * names.
+ * Lays out a scheduling decision from left to right: the request, one column per filter, and the hosts.
  * @param space the available width and the maximum height
  */
 export function scheduleLayout(
@@ -47,12 +47,13 @@ export function scheduleLayout(
 	const margin = peek ? 9 : phone ? 8 : 18;
 	const tight = width < 660;
 	const requestWidth = peek || phone ? 0 : tight ? 92 : 118;
-	const fan = requestWidth > 0 ? (tight ? 22 : 34) : 0;
+	// Without a request, the first filter's name needs some of this room.
+	const fan = requestWidth > 0 ? (tight ? 22 : 34) : peek ? 0 : 10;
 	const longest = Math.max(0, ...decision.rows.map(({ node }) => textWidth(node, peek ? 11 : 12.5, 'mono')));
-	const nodeWidth = Math.min(width / 3, Math.max(peek ? 50 : tight ? 64 : 88, longest + 12));
-	const scoreWidth = peek ? 14 : 74;
+	const nodeWidth = peek ? Math.min(width / 3, Math.max(50, longest + 12)) : Math.min(240, width * (tight ? 0.4 : 0.3));
+	const fullWidth = peek ? 14 : 20;
 	const start = margin + requestWidth + fan;
-	const end = width - margin - nodeWidth - 10 - scoreWidth - 8;
+	const end = width - margin - nodeWidth - 6 - fullWidth;
 	const count = Math.max(1, decision.filters.length);
 	const column = Math.max(10, (end - start) / count);
 	const names = decision.filters.map((name) => textWidth(name, 12, 'sans', 600));
@@ -62,7 +63,7 @@ export function scheduleLayout(
 	const heads = fitsEvery(1) ? 'level' : fitsEvery(2) ? 'staggered' : 'upright';
 	const top = peek ? 6 : { level: 36, staggered: 51, upright: 24 + Math.max(0, ...names) }[heads];
 	const rows = Math.max(1, decision.rows.length);
-	const pitch = Math.min(peek ? 26 : 48, Math.max(peek ? 16 : 34, (space.height - top - 8) / rows));
+	const pitch = Math.min(peek ? 26 : 54, Math.max(peek ? 16 : 42, (space.height - top - 8) / rows));
 	const y = (i: number): number => top + pitch * (i + 0.5);
 	const name = requestWidth > 0 ? wrapName(decision.container, requestWidth - 8, 12) : [];
 	const image = requestWidth > 0 ? wrapName(decision.image, requestWidth - 8, 12) : [];
@@ -81,9 +82,9 @@ export function scheduleLayout(
 		start,
 		filters: decision.filters.map((_, i) => start + column * (i + 0.5)),
 		column,
-		score: { x: end + 8, width: scoreWidth },
+		full: end + fullWidth / 2,
 		node: { x: width - margin - nodeWidth, width: nodeWidth },
 		rows: new Map(decision.rows.map(({ node }, i) => [node, y(i)])),
-		rowHeight: Math.min(pitch - 10, 34)
+		rowHeight: Math.min(pitch - (peek ? 10 : 9), 40)
 	};
 }

@@ -1,7 +1,7 @@
 <!-- @component Builds the Raft diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
 	import { raftView } from '../../../../core/view/raft/raft.ts';
-	import { raftText } from '../../../../languages/narration/text-alternative.ts';
+	import { raftText, withDisks, type TextAlternative } from '../../../../languages/narration/text-alternative.ts';
 	import { veiledView } from '../../../../core/view/perspectives/veiled-view.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
@@ -21,6 +21,7 @@
 		machines,
 		log = false,
 		beliefs = false,
+		disks = false,
 		still,
 		live,
 		subject,
@@ -41,14 +42,14 @@
 	let clusters = $derived(still?.frames);
 	let frames = $derived(clusters?.map((frame) => raftView(frame, shapesOf(machines))));
 	let moment = $derived(still?.moments[still.index]!.diagram === 'raft' && frames ? { ...still, frames } : undefined);
+
+	function textAlternative(): TextAlternative {
+		const text = raftText(view, language, playing ? coarseTime(now, speed) : now, isAsked);
+		return disks ? withDisks(text, view, language, isAsked) : text;
+	}
 </script>
 
-<DrawingOrText
-	{form}
-	{narrow}
-	{onpick}
-	textAlternative={() => raftText(view, language, playing ? coarseTime(now, speed) : now, isAsked)}
->
+<DrawingOrText {form} {narrow} {onpick} {textAlternative}>
 	{#snippet drawn(size)}
 		<RaftDiagram
 			view={moment ? moment.frames[moment.index]! : view}
@@ -64,6 +65,7 @@
 			{language}
 			{log}
 			{beliefs}
+			{disks}
 			onlog={(wanted) => (to = wanted)}
 			onfocus={onpick}
 			{onmenu}

@@ -16,6 +16,7 @@
 	import Rows from '../rows/Rows.svelte';
 	import SmallTasks from '../rows/SmallTasks.svelte';
 	import { beliefsOf } from './beliefs.ts';
+	import Disks from './Disks.svelte';
 	import Exchange from './Exchange.svelte';
 	import FaultyLink from './FaultyLink.svelte';
 	import QuorumPanel from './QuorumPanel.svelte';
@@ -26,6 +27,7 @@
 	interface Props extends DrawingProps<RaftViewModel> {
 		log?: boolean;
 		beliefs?: boolean;
+		disks?: boolean;
 		/** True while a prediction is open, whose answer the diagram mustn't give away. */
 		isAsked?: boolean | undefined;
 		hidesDiagnosis?: boolean | undefined;
@@ -43,6 +45,7 @@
 		language,
 		log = false,
 		beliefs = false,
+		disks = false,
 		still,
 		live,
 		isAsked = false,
@@ -72,6 +75,7 @@
 			now: textNow,
 			log,
 			beliefs,
+			disks,
 			isAsked,
 			hidesDiagnosis,
 			subject,
@@ -89,9 +93,11 @@
 	}
 
 	function labelOf(row: FrameRow, manager: RaftManager | undefined): string {
-		if (!manager) return texts.machine.label(row.node.mark);
+		const { disk } = layout.disks.find((one) => one.disk.machine === row.node.mark.machine) ?? {};
+		const stored = disk ? [t.disk.content[disk.kind][0], ...(isAsked ? [] : [t.disk.loss(disk)[0]])] : [];
+		if (!manager) return [texts.machine.label(row.node.mark), ...stored].join(texts.comma);
 		const believed = beliefs && view.seenBy === '' ? beliefsOf(view, manager.machine, texts, isAsked) : [];
-		return [t.label(manager, isAsked), ...believed.map(({ wordings }) => wordings[0])].join(texts.comma);
+		return [t.label(manager, isAsked), ...believed.map(({ wordings }) => wordings[0]), ...stored].join(texts.comma);
 	}
 
 	function emphasisOf({ node: { mark } }: FrameRow): 'subject' | 'usual' {
@@ -154,6 +160,7 @@
 				{texts}
 				{onlog}
 			/>{/if}
+		<Disks disks={layout.disks} />
 		<SmallTasks tasks={layout.tasks} {moves} />
 		<g class="words" aria-hidden="true"><Labels labels={layout.labels} /></g>
 	</Rows>

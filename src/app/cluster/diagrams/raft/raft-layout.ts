@@ -1,5 +1,5 @@
 // Lays out the Raft diagram. From left to right, a manager's row has its role, its election timer, the latest exchange and
-// its tasks. The log and the managers' beliefs take the exchange's place as far as they need it.
+// its tasks. The log and the managers' beliefs take the exchange's place as far as they need it. The disks also take the timers'.
 import { min } from 'd3';
 import type { Language } from '../../../../core/locale/languages.ts';
 import type { Moment, StillOf } from '../../../../core/view/moments/story.ts';
@@ -18,6 +18,7 @@ import type { Point } from '../motion.ts';
 import { framesFor, rowOf, withSplitsBefore, type Frame, type FrameOptions } from '../rows/frame.ts';
 import { smallTasks, type SmallTasks } from '../rows/small-tasks.ts';
 import { beliefLabels, beliefsOf } from './beliefs.ts';
+import { disksLayout, type PlacedDisk } from './disks-layout.ts';
 import { exchangeLayout, type PlacedExchange, type Stretch } from './exchange-layout.ts';
 import { logLayout, logNotes, type LogLayout } from './log-layout.ts';
 import { quorumPanel, type QuorumPanel } from './quorum-panel.ts';
@@ -30,6 +31,7 @@ export interface RaftLayout extends Extent {
 	timers: Timers;
 	exchanges: PlacedExchange[];
 	log: LogLayout | undefined;
+	disks: PlacedDisk[];
 	tasks: SmallTasks;
 	/** A bracket on the left of the rows for each faulty link. */
 	links: { fault: LinkFault; points: Point[]; middle: Point }[];
@@ -43,6 +45,7 @@ export interface RaftOptions extends FrameOptions {
 	language?: Language;
 	log?: boolean;
 	beliefs?: boolean;
+	disks?: boolean;
 	/** True while a prediction is open. */
 	isAsked?: boolean;
 	/** True until a puzzle's first attempt. */
@@ -70,13 +73,18 @@ const TWO_LINES = 33;
 export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayout {
 	const { texts, now, still, isAsked = false } = options;
 	const moment = still?.moments[still.index];
-	const hasLog = options.log === true && !still && view.managers.length > 0;
-	const hasBeliefs = options.beliefs === true && !still && view.seenBy === '';
+	const hasDisks = options.disks === true && !still && view.disks.length > 0;
+	const hasLog = options.log === true && !still && !hasDisks && view.managers.length > 0;
+	const hasBeliefs = options.beliefs === true && !still && !hasDisks && view.seenBy === '';
 	const views = still?.frames ?? [view];
 	const managers = new Set(views.flatMap((one) => one.managers.map(({ machine }) => machine)));
 	const frameOf = framesFor(
 		views.map(({ replicas }) => replicas),
-		{ ...options, least: hasLog && hasBeliefs ? TWO_LINES : 0, isNeeded: ({ mark }) => managers.has(mark.machine) }
+		{
+			...options,
+			least: hasLog && hasBeliefs ? TWO_LINES : 0,
+			isNeeded: ({ mark }) => hasDisks || managers.has(mark.machine)
+		}
 	);
 	const frame = frameOf(view.replicas);
 	const { x: left, width: rowWidth } = frame.headings;
@@ -96,9 +104,16 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 	const x = timerStretch.x + timerWidth + (rowWidth < 380 ? PAD / 2 : 2 * PAD);
 	const area: Stretch = { x, width: right - x };
 	const timedOut = moment?.tag === 'timer' ? moment.machines?.[0] : undefined;
-	const timers = timerLayout(view, frame, timerStretch, { now, texts, isAsked, timedOut });
+	const timers = timerLayout(hasDisks ? { ...view, managers: [] } : view, frame, timerStretch, {
+		now,
+		texts,
+		isAsked,
+		timedOut
+	});
 
-	const exchangeWidth = hasBeliefs ? 0 : !hasLog ? area.width : area.width >= 2 * BESIDE_LOG ? BESIDE_LOG : 0;
+	const diskStretch = { x: timerStretch.x, width: right - timerStretch.x };
+	const exchangeWidth =
+		hasBeliefs || hasDisks ? 0 : !hasLog ? area.width : area.width >= 2 * BESIDE_LOG ? BESIDE_LOG : 0;
 	const stretch = { x, width: exchangeWidth - (hasLog ? PAD : 0) };
 	const { all, shown } = exchangeWidth > 0 ? scriptsFor(view, options) : { all: [], shown: [] };
 	const placeExchange = exchangeLayout(all, stretch, still !== undefined, (script) => linesToCome(script, view, texts));
@@ -114,7 +129,9 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 	const titles = exchangeWidth > 0 ? titlesOf(shown, options) : hasLog ? [] : texts.raft.belief.heading;
 	const labels = headings(frame, [
 		[timers.bars.length > 0 ? texts.raft.timer.heading : [], timerStretch],
-		[titles, hasLog ? stretch : { x, width: tasksTitleAt.x - x - PAD / 2 }],
+		hasDisks
+			? [texts.raft.disk.heading, diskStretch]
+			: [titles, hasLog ? stretch : { x, width: tasksTitleAt.x - x - PAD / 2 }],
 		[[tasksTitle], tasksTitleAt]
 	]);
 	const sideOf = (machine: string): number | undefined => rowOf(frame, machine)?.node.side;
@@ -154,6 +171,7 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 		timers,
 		exchanges,
 		log,
+		disks: hasDisks ? disksLayout(view.disks, frame, diskStretch, texts, isAsked) : [],
 		tasks,
 		links: linksOf(view, frame),
 		labels
@@ -257,7 +275,7 @@ function notesOf(
 	view: RaftViewModel,
 	hasLog: boolean,
 	tasks: SmallTasks,
-	{ texts, isAsked = false, still }: RaftOptions
+	{ texts, isAsked = false, still, disks }: RaftOptions
 ): string[] {
 	const { raft: t } = texts;
 	const hasOldCopies = tasks.boxes.some(({ task }) => taskStyle(task) === 'old');
@@ -268,7 +286,7 @@ function notesOf(
 		...(view.hasAutolock ? [t.autolock] : []),
 		...(hasLog ? logNotes(view, texts) : []),
 		...(hasOldCopies ? [t.oldCopies] : []),
-		...(view.term > 0 && !isAsked && !still ? [t.term] : [])
+		...(view.term > 0 && !isAsked && !still && !disks ? [t.term] : [])
 	];
 }
 

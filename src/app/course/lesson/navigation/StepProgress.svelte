@@ -99,7 +99,7 @@
 			class="section"
 			href={writeRoute({ page: 'article', chapter: lesson.chapter, ...(sections[0] && { section: sections[0] }) })}
 		>
-			{sections.length > 0 ? t.follows(sections.map((id) => lesson.sections![id]!)) : t.addition}
+			{sections.length > 0 ? t.follows(sections.map((id) => lesson.sections![id]).join(' · ')) : t.addition}
 		</a>
 	{/if}
 </nav>
