@@ -8,7 +8,7 @@ const site = useSite().withoutMotion();
 
 describe('a command card', () => {
 	it("is typed into its machine's terminal on the first click, and runs on the second", async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/join');
+		const page = await site.open('#/lesson/pi-swarm-mode/info');
 		await enterTerminal(page, 'pi6');
 		const command = page.locator('.command .body').filter({ hasText: 'docker swarm join pi6:2377' });
 		await command.click();
@@ -72,12 +72,11 @@ describe('a command card', () => {
 
 	it('shows that its command failed, without causing a page error', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/info');
-		await page.getByRole('button', { name: 'Skip', exact: true }).click();
 		const command = page.locator('.command .body').filter({ hasText: 'docker node ls' });
-		// This card only appears once the earlier commands have run.
+		// This card only appears once the earlier command has run.
 		expect(await command.count()).toBe(0);
-		for (const node of ['pi6', 'pi1'])
-			await page.evaluate((on) => window.swarmlab.run('docker info', { node: on }), node);
+		await page.evaluate(() => window.swarmlab.run('docker swarm join pi6:2377', { node: 'pi1' }));
+		await page.getByRole('button', { name: 'Skip', exact: true }).click();
 		await command.click();
 		await command.click();
 		await expect.poll(() => command.textContent()).toContain('failed, as expected');
@@ -91,12 +90,11 @@ describe('a command card', () => {
 
 	it('runs a whole loop at once with Enter, and keeps the focus', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/five');
-		await page.getByRole('button', { name: 'Skip', exact: true }).click();
 		const command = page.locator('.command .body').filter({ hasText: 'for i in' });
 		await command.press('Enter');
 		await expect.poll(async () => (await screen(page, 'pi6')).match(/^I'm [0-9a-f]{12}$/gm) ?? []).toHaveLength(5);
 		expect(await isFocused(command)).toBe(true);
-		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+		await expect.poll(() => page.locator('.goals li').first().textContent()).toContain('reached');
 	});
 });
 

@@ -33,7 +33,7 @@ describe('the contents', () => {
 
 		await page.evaluate(() => (location.hash = '#/contents'));
 		await history.locator('summary').click();
-		await page.locator('.cells a[href="#/lesson/pi-swarm-mode/join"]').click();
+		await page.locator('.cells a[href="#/lesson/pi-swarm-mode/info"]').click();
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Add the second machine');
 		const said = await page.evaluate(() => window.swarmlab.run('docker node ls -q | wc -l', { node: 'pi6' }));
 		expect(said).toMatchObject({ code: 0, stdout: '1\n' });
@@ -45,14 +45,14 @@ describe('the contents', () => {
 		await typeLine(page, 'docker version');
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
 		await page.getByRole('button', { name: /^Next: / }).click();
-		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Find the new commands');
+		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Create a swarm');
 		await page.evaluate(() => (location.hash = '#/contents'));
 		await page.waitForSelector('.card');
-		expect(await page.locator('.card').textContent()).toContain('Find the new commands');
+		expect(await page.locator('.card').textContent()).toContain('Create a swarm');
 		expect((await cells(page, 'pi-swarm-mode')).slice(1, 4)).toEqual([
 			'2. Check the Docker version, done',
-			'3. Find the new commands, current step',
-			'4. Create a swarm, to do'
+			'3. Create a swarm, current step',
+			'4. Add the second machine, to do'
 		]);
 		await site.picture(page, 'contents-begun');
 		await page.reload();
@@ -73,7 +73,7 @@ describe('the contents', () => {
 		await expect.poll(async () => (await cells(other, 'pi-swarm-mode'))[1]).toBe('2. Check the Docker version, done');
 
 		await page.locator('.card button').click();
-		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Find the new commands');
+		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Create a swarm');
 	});
 
 	it('unfold the chapter that a link names, have the glossary in both languages, and pass axe', async () => {
@@ -102,14 +102,14 @@ describe('the contents', () => {
 });
 
 it("another lesson starts at its top with its own terminals, and without the last one's hints", async () => {
-	// Both lessons have a step called "join", so the page can't detect the switch by the step's ID alone.
-	const page = await site.open('#/lesson/pi-swarm-mode/join', { viewport: { width: 1200, height: 640 } });
+	// Both lessons have a step called "info", so the page can't detect the switch by the step's ID alone.
+	const page = await site.open('#/lesson/pi-swarm-mode/info', { viewport: { width: 1200, height: 640 } });
 	const text = page.locator('#lesson .scroll');
 	await showHint(page);
 	await expect.poll(() => page.locator('.ladder').textContent()).toContain('Hint 1');
 	expect(await text.evaluate((element) => ((element.scrollTop = 80), element.scrollTop))).toBeGreaterThan(0);
 
-	await page.evaluate(() => (location.hash = '#/lesson/quick-start-swarm/join'));
+	await page.evaluate(() => (location.hash = '#/lesson/quick-start-swarm/info'));
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Add two workers');
 	await expect.poll(() => text.evaluate((element) => element.scrollTop)).toBe(0);
 	expect(await page.locator('.ladder').count()).toBe(0);

@@ -24,11 +24,11 @@ class PiLearner extends Learner {
 		return (await this.textAlternatives([name]))[name].text;
 	}
 
-	/** Returns the output of the last command in a machine's terminal. */
-	async answer(node: string): Promise<string> {
+	/** Returns the output of the last command in a machine's terminal, or of an earlier one. */
+	async answer(node: string, back = 1): Promise<string> {
 		await prompted(this.page, node);
 		const commands = (await screen(this.page, node)).split(/^root@\w+ \$ ?/m);
-		return commands.at(-2)!.replace(/^.*\n/, '');
+		return commands.at(-1 - back)!.replace(/^.*\n/, '');
 	}
 }
 
@@ -39,16 +39,14 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		await expect.poll(() => learner.marks('[data-role=leader]', 'data-machine')).toEqual(['pi6']);
 		expect(await learner.text('raft')).toMatch(/pi6 is the leader in term \d+/);
 	},
-	async join(learner) {
+	async info(learner) {
 		await learner.look('replicas');
 		await expect.poll(() => learner.marks('[data-mark^="node "]', 'data-machine')).toEqual(['pi6', 'pi1']);
 		const alternative = await learner.text('replicas');
 		expect(alternative).toMatch(/pi6 Ready, Leader 192\.168\.178\.24/);
 		expect(alternative).toMatch(/pi1 Ready 192\.168\.178\.19/);
-	},
-	async info(learner) {
 		// This step expects an error, in the wording of the lesson's Docker version.
-		expect(await learner.answer('pi1')).toMatch(/Error response from daemon: .*not.*manager/i);
+		expect(await learner.answer('pi1', 2)).toMatch(/Error response from daemon: .*not.*manager/i);
 	},
 	async service(learner) {
 		await learner.look('replicas');
@@ -56,22 +54,19 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		expect(await learner.text('replicas')).toMatch(/whoami\.1 pi[16] running running/i);
 		learner.firstTask = (await learner.running()).entries().next().value!;
 	},
-	async curl(learner) {
+	async 'any-node'(learner) {
 		await learner.look('ingress');
 		await expect.poll(() => learner.marks('[data-port]', 'data-port')).toEqual(['80', '80']);
 		expect(await learner.text('ingress')).toMatch(/1 pi6:80 .*whoami\.1/);
-	},
-	async 'any-node'(learner) {
 		const [, runs] = learner.firstTask!;
 		const other = runs === 'pi6' ? 'pi1' : 'pi6';
-		await learner.look('ingress');
 		// The diagram shows a request entering at the node without a task, and crossing the overlay network to the task.
 		const alternative = await learner.text('ingress');
 		expect(alternative).toMatch(new RegExp(`\\d ${other}:80 .*whoami\\.1`));
 		await expect.poll(() => learner.marks('[data-task]', 'data-machine')).toEqual([runs]);
 		expect(await learner.marks('[data-port]', 'data-machine')).toContain(other);
 	},
-	async scale(learner) {
+	async five(learner) {
 		await learner.look('replicas');
 		await expect.poll(async () => (await learner.running()).size).toBe(5);
 		const now = await learner.running();
@@ -80,24 +75,21 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		expect([2, 3]).toContain([...now.values()].filter((on) => on === 'pi6').length);
 		expect(await learner.page.locator('.focus [data-service=whoami] [data-slot]').count()).toBeGreaterThanOrEqual(5);
 		expect(await learner.text('replicas')).toMatch(/whoami.*5/);
-	},
-	async five(learner) {
 		const said = (await learner.answer('pi6')).match(/^I'm [0-9a-f]{12}$/gm);
 		expect(said).toHaveLength(5);
 		expect(new Set(said).size).toBe(5);
 		await learner.look('ingress');
 		const rows = await learner.text('ingress');
 		for (const slot of [1, 2, 3, 4, 5]) expect(rows).toContain(`whoami.${slot}`);
+		learner.beforeLeave = now;
 	},
-	async ps(learner) {
+	async after(learner) {
+		// Both machines listed their containers two commands ago, before pi1 left.
 		const listed = async (node: string): Promise<number> =>
-			((await learner.answer(node)).match(/\bwhoami\.\d\./g) ?? []).length;
-		learner.beforeLeave = await learner.running();
+			((await learner.answer(node, 2)).match(/\bwhoami\.\d\./g) ?? []).length;
 		const boxes = (node: string): number =>
 			[...learner.beforeLeave.values()].filter((machine) => machine === node).length;
 		expect([await listed('pi6'), await listed('pi1')]).toEqual([boxes('pi6'), boxes('pi1')]);
-	},
-	async leave(learner) {
 		await learner.look('replicas');
 		await expect.poll(async () => [...(await learner.running()).values()]).toEqual(Array(5).fill('pi6'));
 		const now = await learner.running();
@@ -107,8 +99,6 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		);
 		for (const id of stayed) expect(learner.beforeLeave.get(id)).toBe('pi6');
 		expect(await learner.text('replicas')).toMatch(/pi1 .*Down/);
-	},
-	async after(learner) {
 		expect((await learner.answer('pi6')).match(/\bwhoami\.\d\./g)).toHaveLength(5);
 	},
 	async back(learner) {
@@ -162,7 +152,8 @@ describe('the Pi lesson, by keyboard alone', () => {
 			for (const [index, step] of lesson.steps.entries()) {
 				await expect.poll(() => page.locator('#lesson h1').textContent()).toBe(step.title);
 				const question = step.blocks.findIndex((block) => block.type === 'predict');
-				if (question >= 0) {
+				// A question below a card only appears once that has run, and `solve` answers it.
+				if (question >= 0 && !step.blocks.slice(0, question).some((block) => block.type === 'command')) {
 					expect(await learner.goals(), `${step.id}: no goal gives the answer away`).toEqual([]);
 					await learner.predict(1 + (index % 2));
 				}
@@ -190,7 +181,7 @@ describe('the Pi lesson, by keyboard alone', () => {
 					}
 				}
 				if (step.id === 'version') await learner.hurry(5, '5×');
-				if (step.id === 'scale') await switchLanguages(learner);
+				if (step.id === 'five') await switchLanguages(learner);
 				if (index + 1 < lesson.steps.length) await learner.next();
 			}
 			const cells = await stepLabels(page);

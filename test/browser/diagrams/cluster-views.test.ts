@@ -164,7 +164,7 @@ describe('the lesson', () => {
 	});
 
 	it('highlights the mark that the text points to for four seconds', async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/join');
+		const page = await site.open('#/lesson/pi-swarm-mode/info');
 		await page.locator('#lesson').focus();
 		await page.keyboard.press('Alt+h');
 		await page.keyboard.press('Alt+h');
@@ -189,7 +189,7 @@ describe('the lesson', () => {
 		await page.locator('[role=tab][data-name=replicas]').click();
 		await page.waitForSelector('#diagram .cover', { state: 'detached' });
 
-		for (let i = 0; i < 4; i++) await skipStep(page);
+		for (let i = 0; i < 3; i++) await skipStep(page);
 		await expect.poll(() => page.locator('h1').textContent()).toBe('Add the second machine');
 		// Delete the saved cluster but keep the progress, as an update of the lesson does.
 		await page.goto(`${site.origin}/licenses.txt`);
@@ -208,31 +208,36 @@ describe('the lesson', () => {
 	});
 
 	it('prints every step with its commands and goals, the output and diagram of each completed one, and the answers', async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/scale');
+		const page = await site.open('#/lesson/pi-swarm-mode/five');
 		await page.evaluate(() => window.swarmlab.speed(10));
 		await page.evaluate(() => window.swarmlab.type('docker service scale whoami=5\r', { node: 'pi6' }));
 		await expect.poll(() => screen(page, 'pi6')).toMatch(/whoami scaled to 5\n.*\$$/);
+		const loop = 'for i in {1..5}; do curl http://192.168.178.24; done\r';
+		await page.evaluate((line) => window.swarmlab.type(line, { node: 'pi6' }), loop);
+		await expect.poll(() => screen(page, 'pi6')).toMatch(/done\n(I'm \w+\n){5}.*\$$/);
 		await page.evaluate(() => window.swarmlab.speed(1));
 		await page.emulateMedia({ media: 'print' });
 		await page.waitForSelector('.paper');
-		const step = page.locator('.paper section', { hasText: 'Run five containers' }).first();
-		await expect.poll(() => step.locator('.command samp').allTextContents()).toEqual(['whoami scaled to 5']);
+		const step = page.locator('.paper section', { hasText: 'Get five different answers' }).first();
+		await expect
+			.poll(() => step.locator('.command samp').allTextContents())
+			.toEqual([expect.stringMatching(/^(I'm \w+\s*){5}$/)]);
 		// There's one diagram for each played step that has tasks or nodes, and none for later steps.
 		const figures = page.locator('.paper section figure:has(svg)');
 		await expect.poll(() => step.locator('figure svg [data-task]').count()).toBeGreaterThanOrEqual(5);
 		expect(await step.locator('figcaption').textContent()).toMatch(/whoami/);
 		await expect.poll(() => figures.count()).toBeGreaterThan(3);
-		expect(await figures.count()).toBeLessThan(15);
+		expect(await figures.count()).toBeLessThan(9);
 		const wide = await page.evaluate(() => [
 			document.querySelector('.paper')!.scrollWidth,
 			document.querySelector('.paper')!.clientWidth
 		]);
 		expect(wide[0]).toBe(wide[1]);
 
-		expect(await page.locator('.paper h2').count()).toBe(15 + 1);
-		expect(await page.locator('.paper .command').count()).toBeGreaterThanOrEqual(18);
-		expect(await page.locator('.paper p.goal').count()).toBe(18);
-		expect(await page.locator('.paper .answer').count()).toBe(6);
+		expect(await page.locator('.paper h2').count()).toBe(9 + 1);
+		expect(await page.locator('.paper .command').count()).toBeGreaterThanOrEqual(16);
+		expect(await page.locator('.paper p.goal').count()).toBe(19);
+		expect(await page.locator('.paper .answer').count()).toBe(4);
 		expect(await page.locator('.page').isVisible()).toBe(false);
 		await page.emulateMedia({ media: 'screen' });
 		await expect.poll(() => page.locator('.paper').count()).toBe(0);

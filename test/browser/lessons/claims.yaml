@@ -31,22 +31,21 @@ lessons:
     back: { replicas: ['^web\.\d \| wrk2 \| ⟨running⟩'] }
   pi-swarm-mode:
     init: { raft: ['^pi6 \| ⟨Leader⟩'] }
-    join: { replicas: ['^pi6 \| Ready.* \| 192\.168\.178\.24$', '^pi1 \| Ready \| 192\.168\.178\.19$'] }
+    info: { replicas: ['^pi6 \| Ready.* \| 192\.168\.178\.24$', '^pi1 \| Ready \| 192\.168\.178\.19$'] }
     service: { replicas: ['^whoami\.1 \| pi[16] \| ⟨running⟩'] }
-    curl: { ingress: ['^1 \| pi6:80 \| whoami\.1'] }
-    any-node: { ingress: ['\| pi[16]:80 \| whoami\.1.*VXLAN.*⟨no task here⟩'] }
-    scale: { replicas: ['^whoami\.5 \| pi[16] \| ⟨running⟩'] }
-    leave: { replicas: ['^pi1 \| Down', '^whoami\.5 \| pi6 \| ⟨running⟩'] }
+    any-node: { ingress: ['^1 \| pi6:80 \| whoami\.1', '\| pi[16]:80 \| whoami\.1.*VXLAN.*⟨no task here⟩'] }
+    five: { replicas: ['^whoami\.5 \| pi[16] \| ⟨running⟩'] }
+    after: { replicas: ['^pi1 \| Down', '^whoami\.5 \| pi6 \| ⟨running⟩'] }
     back: { replicas: ['^pi1 \| Ready', '^whoami\.8 \| pi[16] \| ⟨running⟩'] }
   quick-start-swarm:
     init: { raft: ['^moby \| ⟨Leader⟩'], replicas: ['^node1 \| ⟨not in a swarm⟩'] }
-    join: { replicas: ['^node1 \| Ready', '^node2 \| Ready'] }
+    info: { replicas: ['^node1 \| Ready', '^node2 \| Ready'] }
     manager-works: { replicas: ['^web\.[123] \| moby \| ⟨running⟩'] }
     drain: { replicas: ['^moby \| .*Drain', '^web\.[123] \| moby \| ⟨shutdown⟩'] }
-    leave: { replicas: ['^node1 \| Down'] }
-    again: { raft: ['^node2 \| ⟨Leader⟩'], replicas: ['^moby \| Ready'] }
+    leave: { raft: ['^node2 \| ⟨Leader⟩'] }
+    again: { raft: ['^node1 \| ⟨Leader⟩'], replicas: ['^moby \| Ready'] }
   quick-start-services:
-    ps: { replicas: ['^redis\.1 \| \w+ \| ⟨rejected⟩'] }
+    login: { replicas: ['^redis\.1 \| \w+ \| ⟨rejected⟩'] }
     auth: { replicas: ['^redis\.1 \| \w+ \| ⟨running⟩'] }
     publish: { ingress: ['^node2 \| 6379 ⟨published⟩', '^redis-cli \| node1:6379 \| redis\.1'] }
     cache:
@@ -58,7 +57,7 @@ lessons:
     network: { raft: ['^moby \| ⟨Leader⟩'] }
     services: { replicas: ['^redis1\.1 \| moby \| ⟨running⟩', '^redis2\.1 \| moby \| ⟨running⟩'] }
     apart: { replicas: ['^redis2\.1.* \| node1 \| ⟨running⟩', '^redis2\.1.* \| moby \| ⟨shutdown⟩'] }
-    dnsrr: { replicas: ['^redis3\.1 \| node1 \| ⟨running⟩'] }
+    dnsrr: { replicas: ['^redis2\.1.* \| node1 \| ⟨running⟩'] }
     cure: { replicas: ['^redis2\.1 \| node1 \| ⟨running⟩'] }
   quick-start-pitfalls:
     closed: { ingress: ['^node1 \| 80 ⟨published⟩', '^suse1 \| 80 ⟨closed⟩'] }

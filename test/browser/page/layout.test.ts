@@ -12,7 +12,7 @@ import { byTier } from '../../support/tiers.ts';
 const site = useSite().withoutMotion();
 
 const PHONE_WIDTHS = byTier([320], [320, 390]);
-const AT = '#/lesson/pi-swarm-mode/scale';
+const AT = '#/lesson/pi-swarm-mode/five';
 /** A step that opens quickly, because there's nothing to play before it. */
 const EARLY = '#/lesson/pi-swarm-mode/version';
 

@@ -154,6 +154,8 @@ describe('a lesson', () => {
 		const first = await title(page);
 		// The next step's heading takes the focus last, after the address has changed. That would close an open menu.
 		const arrived = (): Promise<void> => page.locator('#lesson h1:focus').waitFor();
+		await page.evaluate(() => window.swarmlab.run('docker swarm init', { node: 'moby' }));
+		await expect.poll(() => page.locator('footer .next').getAttribute('aria-disabled')).toBe('false');
 		await page.locator('footer .next').click();
 		await arrived();
 		expect(await title(page)).not.toBe(first);

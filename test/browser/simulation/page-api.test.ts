@@ -92,8 +92,8 @@ describe('window.swarmlab', () => {
 
 	it('goto: plays up to a step given by ID or number, and reports unknown steps', async () => {
 		const page = await site.open();
-		await page.evaluate(() => window.swarmlab.goto('scale'));
-		expect(await page.locator('h1').textContent()).toBe('Run five containers');
+		await page.evaluate(() => window.swarmlab.goto('five'));
+		expect(await page.locator('h1').textContent()).toBe('Get five different answers');
 		const snapshot = (await page.evaluate(() => window.swarmlab.snapshot())) as {
 			services: Record<string, { running: number }>;
 			nodes: object;

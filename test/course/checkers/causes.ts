@@ -70,7 +70,7 @@ function isAbout(event: TracedEvent, root: TracedEvent): boolean {
 const FOUND: Readonly<Record<string, readonly (readonly [effect: RegExp, deed: RegExp])[]>> = {
 	'quick-start-swarm': [
 		[/^node1 is (joining|now a worker in) the swarm/, /^You ran docker swarm join .* on node1$/],
-		[/^node1 is outside the swarm, as a standalone/, /^You ran docker swarm leave on node1$/]
+		[/^moby is outside the swarm, as a standalone/, /^You ran docker swarm leave on moby$/]
 	],
 	'deep-dive-networks': [[/^uber-svc\.8 is running/, /^You ran docker service create .*uber-svc/]],
 	'deep-dive-logs': [[/^api\.1 (is|was)/, /^You ran docker service create -d --name api /]],

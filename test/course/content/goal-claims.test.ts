@@ -44,7 +44,7 @@ test('a goal that repeats or undoes something follows the one above it, or asks 
 		'deep-dive-networks/tunnel 3', // needs a request after the timeout
 		'live-running/routine 2', // needs the upgrade
 		'quick-start-pitfalls/latest 3', // needs a request after the update
-		'quick-start-services/login 2', // needs a command after the login
+		'quick-start-services/login 3', // needs a command after the login
 		'ship-changes/required 2', // repairs an earlier step
 		'ship-database/separate 2', // needs the new network
 		'ship-images/offer 2', // needs tasks that are newer than the push
@@ -65,8 +65,8 @@ test("a goal's condition has each name that its text has", () => {
 	expect(lacking.sort()).toEqual([
 		'access-discovery/ingress 1: ingress', // a published port connects to it
 		'deep-dive-logs/race 1: api', // has to be missing, which makes the task fail
-		'quick-start-swarm/join 1: node1', // all machines
-		'quick-start-swarm/join 1: node2',
+		'quick-start-swarm/info 1: node1', // all machines
+		'quick-start-swarm/info 1: node2',
 		'ship-compose/bind 1: mgr1', // any worker
 		'swarm-replicas/rescue 2: mgr1', // only wrk1
 		'swarm-replicas/rescue 2: wrk2'

@@ -51,7 +51,7 @@ describe("predictions aren't given away before the learner answers", () => {
 		expect(lessons.flatMap(warningsOf)).toEqual([]);
 		const first = lessons.find(({ id, language }) => id === 'pi-swarm-mode' && language === 'en')!;
 		const bare = { ...first, steps: first.steps.map((step) => ({ ...step, gates: [], show: [] })) };
-		expect(warningsOf(bare).filter((text) => text.includes('`leave`'))).toEqual([
+		expect(warningsOf(bare).filter((text) => text.includes('step `after`'))).toEqual([
 			expect.stringContaining('put an `after` fence'),
 			expect.stringContaining('show="diagram"')
 		]);

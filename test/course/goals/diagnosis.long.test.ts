@@ -82,7 +82,7 @@ test.each([
 	['ship-updates', 'open', 'wrk2', 'iptables -I INPUT -p udp --dport 4789 -j DROP', /blocks port 4789 on `wrk2`/],
 	['ship-script', 'status', 'mgr1', 'rm deploy.sh', /deploy.sh` is gone/],
 	['deep-dive-logs', 'driver', 'mgr1', 'docker service rm api; sleep 20', /he service `api` is gone/],
-	['quick-start-names', 'tasks', 'node1', 'docker swarm leave', /`node1` is no longer in the swarm/],
+	['quick-start-names', 'dnsrr', 'node1', 'docker swarm leave', /`node1` is no longer in the swarm/],
 	['deep-dive-build', 'workers', 'mgr1', 'iptables -A INPUT -p tcp --dport 2377 -j DROP', /blocks port 2377 on `mgr1`/]
 ])('%s, %s: %s$ %s is named in place of the note', (id, stepId, node, text, sentence) => {
 	const lesson = lessonOf(id);
@@ -100,7 +100,7 @@ test.each([
 
 test.each([
 	[
-		'quick-start-names/tasks',
+		'quick-start-names/dnsrr',
 		'blocking',
 		['moby$ fault block node1 4789', 'moby$ docker exec {{container redis1}} ping -c1 tasks.redis2 | tail -2']
 	],

@@ -12,7 +12,7 @@ let slips = 0;
 
 /** These goals only require a response, which the mistyped command still gets. */
 const TRUE_ANYWAY = [
-	'quick-start-pitfalls restart, goal 1: mistyped',
+	'quick-start-pitfalls restart, goal 2: mistyped',
 	'ship-images registry, goal 2: mistyped',
 	// The registry refuses a request without a password, also for a mistyped path.
 	'live-registry lock, goal 2: mistyped',
