@@ -13,6 +13,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 		title: '',
 		summary: '',
 		intro: '',
+		sections: undefined,
 		misfits: [],
 		terms: lesson.terms.map(({ id }) => id).sort(),
 		project: lesson.project?.variants,

@@ -239,7 +239,8 @@ function ownScript({ statement, arrows = [], machines = [], tag, isRepair, at }:
 		add({ ...from, wordings, look: 'plain' });
 		script.messages.push({ from, to, look: isLost(arrow) ? 'lost' : 'plain' });
 	}
-	if (tag && subject) {
+	// A request for votes already says what its tag would.
+	if (tag && subject && !(tag === 'asking' && script.lines.length > 0)) {
 		const isSender = arrows.some(({ from, kind }) => from === subject && kind !== 'no heartbeat');
 		const isBad = ['timer', 'no majority', 'stepped down', 'lost', 'was leader'].includes(tag);
 		const column = isSender ? 3 : arrows.some(({ to, kind }) => to === subject && kind !== 'no heartbeat') ? 2 : 0;

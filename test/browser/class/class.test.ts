@@ -165,7 +165,7 @@ describe('the class page', () => {
 		const learner = await site.open('#/contents');
 		await learner.evaluate(
 			([lesson, progress]) => localStorage.setItem(`swarmlab.progress.${lesson}`, progress!),
-			[LESSONS[0]!, JSON.stringify(begun(3, NOW)[LESSONS[0]!])]
+			[LESSONS[0]!, JSON.stringify(begun(5, NOW)[LESSONS[0]!])]
 		);
 		await learner.reload();
 		await learner.getByRole('button', { name: learnerTexts.code }).click();

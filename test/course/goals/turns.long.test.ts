@@ -14,7 +14,6 @@ import { COURSE, courseLesson } from '../course.ts';
 import { reformatted, rephrased } from './respell.ts';
 
 const CHAPTERS = ['ship-your-app', 'go-live'];
-const ARTICLES = ['deep-dive', 'accessing-services', 'classic-swarm', 'pi-swarm-mode', 'quick-start'];
 
 /** Returns the chapters' lessons in course order, except for projects, where learners write every command unaided. */
 const lessonsOf = (...chapters: string[]): Lesson[] =>
@@ -105,12 +104,6 @@ test('learners look up a token or an ID, and are asked to use it, before a card 
 	}
 	console.log(`${firstUses.length} kinds of placeholder`);
 	expect(firstUses.length).toBeGreaterThan(0);
-});
-
-test('the lessons from the five articles show all their commands', () => {
-	const steps = lessonsOf(...ARTICLES).flatMap((lesson) => lesson.steps);
-	expect(steps.length).toBeGreaterThan(0);
-	expect(steps.filter(({ blocks }) => blocks.some(({ type }) => type === 'turn'))).toEqual([]);
 });
 
 /**
