@@ -344,7 +344,7 @@ activities:
       en: Forgetting UDP, or one of the servers. Each has its own rules.
       zh-CN: 忘了放行 UDP，或漏配某台服务器。每台都要单独配置。
   deep-dive-managers:
-    review: [proxy, leader, split, three]
+    review: [proxy, return, split, heal]
     figures:
       - figure: how-swarm-works/quorum
         vary: lost
@@ -358,7 +358,7 @@ activities:
       en: Without a quorum, commands hang and then fail. The page isn't broken.
       zh-CN: 误以为页面卡死。失去法定人数后，命令要等超时才报错。
   deep-dive-backup:
-    review: [backup, mistake, restore, there]
+    review: [backup, mistake, end, restore]
     discuss:
       en: What isn't in the swarm's backup? (Volumes and images.)
       zh-CN: 集群备份不包含哪些内容？（卷和镜像。）

@@ -6,7 +6,7 @@ import { PHONE } from '../support/touch.ts';
 import { listenTo, waitForAnimations, waitForLayout } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
-const STEP = '#/lesson/deep-dive-managers/leader';
+const STEP = '#/lesson/deep-dive-managers/return';
 
 it('answering keeps the focus in place, and the verdict is announced once the outcome is known', async () => {
 	const page = await site.open(STEP);
@@ -17,7 +17,7 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	expect(await page.locator('.ask .key:visible').count()).toBe(0);
 	await tabTo(page, page.locator('.ask [data-answers] button').first());
 	expect(await page.locator('.ask .key:visible').count()).toBe(3);
-	// Press 2 to choose the second answer, "the manager with the lowest number".
+	// Press 2 to choose the second answer.
 	const said = await page.locator('.ask [data-answers] button').nth(1).locator('> span').last().textContent();
 	await learner.predict(2);
 	const kept = page.locator('#lesson .kept');
@@ -37,7 +37,7 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 		en.predict.review.said,
 		en.predict.review.why
 	]);
-	expect(await kept.locator('.asked').textContent()).toMatch(/^The leader loses power\. What/);
+	expect(await kept.locator('.asked').textContent()).toMatch(/^The leader loses power\. How long/);
 	const outcome = await kept.locator('.outcome').textContent();
 	await expect.poll(heard).toContain(outcome);
 	// The prediction's result stays above the fault's button, which must keep the focus.

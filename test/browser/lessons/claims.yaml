@@ -65,42 +65,39 @@ lessons:
     app: { replicas: ['^app\.1 \| \w+ \| ⟨running⟩', '^app\.2 \| \w+ \| ⟨running⟩'] }
     tag: { replicas: ['^app\.1.* \| \w+ \| ⟨running⟩'] }
   deep-dive-build:
-    alone: { replicas: ['^mgr1 \| ⟨not in a swarm⟩', '^wrk3 \| ⟨not in a swarm⟩'] }
-    init: { raft: ['^mgr1 \| ⟨Leader⟩'], replicas: ['^mgr2 \| ⟨not in a swarm⟩'] }
+    list: { raft: ['^mgr1 \| ⟨Leader⟩'], replicas: ['^mgr2 \| ⟨not in a swarm⟩', '^wrk3 \| ⟨not in a swarm⟩'] }
+    tokens: { replicas: ['^wrk1 \| Ready'] }
     ports: { replicas: ['^wrk3 \| Ready', '^wrk2 \| ⟨not in a swarm⟩'] }
-    workers: { replicas: ['^wrk1 \| Ready', '^wrk2 \| Ready', '^wrk3 \| Ready'] }
-    managers: { raft: ['^mgr2 \| ⟨Follower⟩', '^mgr3 \| ⟨Follower⟩'] }
+    managers:
+      {
+        raft: ['^mgr2 \| ⟨Follower⟩', '^mgr3 \| ⟨Follower⟩'],
+        replicas: ['^wrk1 \| Ready', '^wrk2 \| Ready', '^wrk3 \| Ready']
+      }
   deep-dive-managers:
     proxy: { raft: ['^mgr1 \| ⟨Leader⟩', '^mgr3 \| ⟨Follower⟩'] }
-    leader: { raft: ['^mgr1 \| ⟨no power⟩', '^mgr[234] \| ⟨Leader⟩'] }
     return: { raft: ['^mgr1 \| ⟨Follower⟩', '^mgr[234] \| ⟨Leader⟩'] }
     split: { raft: ['⟨no leader⟩.*⟨minority⟩.*⟨minority⟩'] }
-    goes-on: { raft: ['⟨no leader⟩'], ingress: ['\| mgr4:80 \| web\.\d'] }
     heal: { raft: ['^mgr[1-4] \| ⟨Leader⟩'], replicas: ['^web\.4 \| \w+ \| ⟨running⟩'] }
-    # Which slots remain depends on where the seven replicas were running.
-    three: { raft: ['^mgr[23] \| ⟨Leader⟩'], replicas: ['\b5 (replicas|个副本)'] }
-    flapping: { raft: ['^mgr[123] \| ⟨Leader⟩ \| (\d{2,}|[4-9]) '] }
-    five: { raft: ['^mgr2 \| ⟨no power⟩', '^mgr3 \| ⟨no power⟩', '^wrk1 \| (⟨Follower⟩|⟨Leader⟩)'] }
+    three: { raft: ['^mgr[234] \| ⟨Leader⟩'] }
+    flapping: { raft: ['^mgr[234] \| ⟨Leader⟩ \| (\d{2,}|[4-9]) '] }
+    five: { raft: ['^mgr1 \| (⟨Follower⟩|⟨Leader⟩)', '^wrk1 \| (⟨Follower⟩|⟨Leader⟩)'] }
   deep-dive-lock:
-    restart: { raft: ['^mgr2 \| ⟨locked⟩'] }
-    seen: { replicas: ['^mgr2 \| .*(Down|⟨down⟩|⟨locked⟩)'] }
+    seen: { raft: ['^mgr2 \| ⟨locked⟩'], replicas: ['^mgr2 \| .*(Down|⟨down⟩|⟨locked⟩)'] }
     unlock: { raft: ['^mgr2 \| ⟨Follower⟩'] }
     worker: { replicas: ['^wrk1 \| Ready'] }
     rotate: { raft: ['^mgr3 \| (⟨Follower⟩|⟨Leader⟩)'] }
   deep-dive-services:
-    create: { replicas: ['^web-fe\.5 \| \w+ \| ⟨running⟩'] }
+    look: { replicas: ['^web-fe\.5 \| \w+ \| ⟨running⟩'] }
     fail: { replicas: ['^wrk1 \| .*(⟨no power⟩|Down)', '^web-fe\.\d \| (mgr|wrk)[23] \| ⟨running⟩.*wrk1'] }
-    back: { replicas: ['^wrk1 \| Ready'] }
-    global: { replicas: ['^agent\S* \| mgr1 \| ⟨running⟩', '^agent\S* \| wrk3 \| ⟨running⟩'] }
+    global: { replicas: ['^wrk1 \| Ready', '^agent\S* \| mgr1 \| ⟨running⟩', '^agent\S* \| wrk3 \| ⟨running⟩'] }
     cache: { replicas: ['^cache\.2 \| \w+ \| ⟨failed⟩', '^cache\.2 \| \w+ \| ⟨running⟩'] }
   deep-dive-scale:
-    five: { replicas: ['^web-fe\.5 \| \w+ \| ⟨running⟩'] }
-    ten: { replicas: ['^web-fe\.10 \| \w+ \| ⟨running⟩'], ingress: ['^wrk1 \| 8080 ⟨published⟩ \| web-fe'] }
-    even:
+    ten:
       {
-        replicas: ['^busy\.6 \| wrk1 \| ⟨running⟩', '^web-fe\.18 \| '],
-        ingress: ['^wrk1 \| .*web-fe\.\d+, web-fe\.\d+ \| ']
+        replicas: ['^busy\.6 \| wrk1 \| ⟨running⟩', '^web-fe\.10 \| \w+ \| ⟨running⟩'],
+        ingress: ['^wrk1 \| 8080 ⟨published⟩ \| .*web-fe']
       }
+    even: { ingress: ['^wrk2 \| .*⟨no task⟩ \|', '^wrk3 \| .*⟨no task⟩ \|'] }
     down: { ingress: ['\| ⟨no task⟩ \| '] }
     shop: { replicas: ['^wrk3 \| .*(Down|⟨no power⟩)', '^shop\.12 \| '], ingress: ['^wrk3 \| .*⟨no task⟩ \|'] }
   deep-dive-networks:

@@ -81,7 +81,7 @@ it('a network is split again in another way, and this time the swarm can be chan
 	}
 	expect(await title(page)).toBe(heading);
 	await answer(page);
-	await page.locator('#lesson button', { hasText: 'partition mgr4 wrk2' }).click();
+	await page.locator('#lesson button', { hasText: 'partition mgr4 wrk1 wrk2' }).click();
 	const isNoticed = async (): Promise<boolean> => {
 		const { nodes } = (await window.swarmlab.snapshot()) as { nodes: Record<string, { state: string }> };
 		return Object.values(nodes).some(({ state }) => state !== 'ready');

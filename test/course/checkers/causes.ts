@@ -75,7 +75,7 @@ const FOUND: Readonly<Record<string, readonly (readonly [effect: RegExp, deed: R
 	'deep-dive-networks': [[/^uber-svc\.8 is running/, /^You ran docker service create .*uber-svc/]],
 	'deep-dive-logs': [[/^api\.1 (is|was)/, /^You ran docker service create -d --name api /]],
 	'deep-dive-scale': [
-		[/^web-fe\.\d+ was stopped/, /^You ran docker service (scale web-fe=5|rm web-fe) /],
+		[/^web-fe\.\d+ was stopped/, /^You ran docker (service (scale web-fe=5|rm web-fe)|node update .*drain wrk[23]) /],
 		[/^wrk3 was marked Down/, /^You cut the power to wrk3$/],
 		[/^shop\.\d+ is running/, /^You (ran docker service create --name shop|cut the power to wrk3)/]
 	],

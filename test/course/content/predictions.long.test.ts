@@ -60,10 +60,10 @@ describe("predictions aren't given away before the learner answers", () => {
 	it('a leak is found in a title, a goal, a text, a command and a note', () => {
 		const question = questions.find(
 			({ lesson, prediction }) =>
-				lesson.id === 'deep-dive-services' && lesson.language === 'en' && prediction.ask.includes('global service run')
+				lesson.id === 'deep-dive-services' && lesson.language === 'en' && prediction.ask.includes('Which containers does it run')
 		)!;
 		const { lesson, index, prediction } = question;
-		const told = 'A global service runs six tasks, one on each node';
+		const told = 'A global service needs a task on every available node';
 		const before = lesson.steps[index - 1]!;
 		const step = lesson.steps[index]!;
 		const withBlock = (block: Lesson['steps'][number]['blocks'][number]): Lesson => ({
@@ -119,12 +119,12 @@ describe('a prediction is judged by the actual outcome if the learner runs anoth
 
 	it.each([
 		[
-			'the newest replicas went, and some from each node',
-			'deep-dive-scale',
-			'down',
+			'all five replicas were kept on one node',
+			'deep-dive-services',
+			'look',
 			'mgr1',
-			'docker service scale web-fe=5',
-			[0, 2]
+			'docker service create --name web-fe -p 8080:8080 --replicas 5 --constraint node.hostname==mgr1 nigelpoulton/pluralsight-docker-ci',
+			[1]
 		],
 		[
 			'all replicas were updated at once',
@@ -142,7 +142,7 @@ describe('a prediction is judged by the actual outcome if the learner runs anoth
 			'docker service create --name web --replicas 4 -p 80:80 nginx',
 			[]
 		],
-		['nobody tried a wrong key', 'deep-dive-lock', 'unlock', 'mgr2', 'docker swarm unlock-key', undefined]
+		['no manager has shown the key', 'deep-dive-lock', 'unlock', 'mgr2', 'docker swarm unlock-key', undefined]
 	] as const)('%s', (_, id, step, node, text, came) => {
 		expect(cameTrue(id, step, node, text)).toEqual(came);
 	});

@@ -44,7 +44,7 @@ describe('in the course', () => {
 			]
 		],
 		[
-			'deep-dive-services/create',
+			'deep-dive-services/look',
 			1,
 			[
 				'mgr1$ docker service create --name web-fee -p 8080:80 nginx',

@@ -83,7 +83,7 @@ test.each([
 	['ship-script', 'status', 'mgr1', 'rm deploy.sh', /deploy.sh` is gone/],
 	['deep-dive-logs', 'driver', 'mgr1', 'docker service rm api; sleep 20', /he service `api` is gone/],
 	['quick-start-names', 'dnsrr', 'node1', 'docker swarm leave', /`node1` is no longer in the swarm/],
-	['deep-dive-build', 'workers', 'mgr1', 'iptables -A INPUT -p tcp --dport 2377 -j DROP', /blocks port 2377 on `mgr1`/]
+	['deep-dive-build', 'tokens', 'mgr1', 'iptables -A INPUT -p tcp --dport 2377 -j DROP', /blocks port 2377 on `mgr1`/]
 ])('%s, %s: %s$ %s is named in place of the note', (id, stepId, node, text, sentence) => {
 	const lesson = lessonOf(id);
 	const index = lesson.steps.findIndex((step) => step.id === stepId);
