@@ -36,7 +36,7 @@ const POSTS = {
 	sandboxed: `<iframe sandbox="allow-scripts" src="LAB/embed.html?lesson=first-swarm&loading=eager" title="Lab" width="100%" height="520"></iframe>`,
 	inline: `<script async nonce="${NONCE}" src="LAB/embed.js"></script><swarm-lab lesson="access-mesh" isolation="inline"></swarm-lab>`,
 	progress: `${SCRIPT}<swarm-lab lesson="first-swarm" step="init" progress controls="share"></swarm-lab>`,
-	options: `${SCRIPT}<swarm-lab lesson="access-mesh" steps="remove..again" view="terminal" controls="reset" readonly></swarm-lab>
+	options: `${SCRIPT}<swarm-lab lesson="access-mesh" steps="bridge..publish" view="terminal" controls="reset" readonly></swarm-lab>
 		<swarm-lab cluster="2m1w" panels="raft" aspect="2/1" loading="visible"></swarm-lab>`,
 	elsewhere: `${SCRIPT}<swarm-lab lesson="LAB/own/en.md"></swarm-lab>`,
 	eager: `${SCRIPT}${'<p>Some more text.</p>'.repeat(40)}<swarm-lab lesson="first-swarm" loading="eager"></swarm-lab>
@@ -520,7 +520,7 @@ describe('a running lesson', () => {
 		await frame.evaluate(() => window.swarmlab.speed(10));
 		await frame.evaluate(() =>
 			window.swarmlab.run(
-				'docker node update --availability drain manager && docker service create --name web-server --replicas=3 httpd',
+				'docker node update --availability drain manager && docker service create --name web-server --replicas=2 httpd',
 				{ node: 'manager' }
 			)
 		);
@@ -592,10 +592,10 @@ describe('a running lesson', () => {
 		await lesson.evaluate(() => window.swarmlab.run('true'));
 		expect(await lesson.evaluate(() => window.swarmlab.screen())).not.toContain('exit');
 		type Methods = Lab & Record<'fault' | 'goto' | 'snapshot' | 'reset', (given?: string) => Promise<unknown>>;
-		await page.evaluate(() => (document.querySelector('swarm-lab') as Methods).goto('again'));
+		await page.evaluate(() => (document.querySelector('swarm-lab') as Methods).goto('publish'));
 		await expect.poll(here).toMatch(/^3\. /);
 		// After the last embedded step, Next links to the full site.
-		expect(await lesson.locator('#lesson footer .next').getAttribute('href')).toBe('./#/lesson/access-mesh/again');
+		expect(await lesson.locator('#lesson footer .next').getAttribute('href')).toBe('./#/lesson/access-mesh/publish');
 
 		await page.evaluate(() => document.querySelectorAll('swarm-lab')[1]!.scrollIntoView({ block: 'center' }));
 		const sandbox = await frameOf(1);

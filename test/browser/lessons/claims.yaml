@@ -102,20 +102,23 @@ lessons:
     shop: { replicas: ['^wrk3 \| .*(Down|⟨no power⟩)', '^shop\.12 \| '], ingress: ['^wrk3 \| .*⟨no task⟩ \|'] }
   deep-dive-networks:
     service: { replicas: ['^uber-svc\.12 \| \w+ \| ⟨running⟩'], ingress: ['^wrk3 \| 80 ⟨published⟩ \| uber-svc'] }
-    browser: { ingress: ['\| (mgr1|wrk3):80 \| uber-svc\.\d+'] }
-    ingress: { ingress: ['⟨no task here⟩', '\| ⟨no task⟩ \| '] }
+    ingress: { ingress: ['\| (mgr1|wrk3):80 \| uber-svc\.\d+', '⟨no task here⟩', '\| ⟨no task⟩ \| '] }
     tunnel: { replicas: ['^wrk1 \| Ready', '^mgr3 \| Ready'] }
     host: { ingress: ['^wrk1 \| 80 ⟨this node only⟩.* \| uber-svc\.\d+ \|'] }
     doors:
       { ingress: ['⟨no task here⟩'], replicas: ['^probe\S* \| mgr1 \| ⟨running⟩', '^probe\S* \| wrk3 \| ⟨running⟩'] }
   deep-dive-updates:
     before: { replicas: ['^uber-svc\.12 \| \w+ \| ⟨running⟩'], ingress: ['^1 \| (wrk1|192\.168\.1\.4):80 \| uber-svc'] }
-    remember: { replicas: ['^uber-svc\.12 v1 \| \w+ \| ⟨running⟩', '^uber-svc\.12 v2 \| \w+ \| ⟨shutdown⟩'] }
-    rollback: { replicas: ['^uber-svc\.\d+ v2 \| \w+ \| ⟨running⟩'] }
+    mixed: { replicas: ['^uber-svc\.\d+ v1 \| \w+ \| ⟨running⟩', '^uber-svc\.\d+ v2 \| \w+ \| ⟨running⟩'] }
+    remember: { replicas: ['^uber-svc\.12 v2 \| \w+ \| ⟨running⟩', '^uber-svc\.12 v1 \| \w+ \| ⟨shutdown⟩'] }
+    rollback: { replicas: ['^uber-svc\.\d+ v1 \| \w+ \| ⟨running⟩'] }
     quick: { replicas: ['^uber-svc\.12 v\d \| \w+ \| ⟨running⟩'] }
   access-mesh:
-    drain: { replicas: ['^manager \| Ready.*Drain', '^web-server\.3 \| docker[12] \| ⟨running⟩'] }
-    again: { replicas: ['^web-server\.\d \| docker1 \| ⟨running⟩', '^web-server\.\d \| docker2 \| ⟨running⟩'] }
+    again:
+      replicas:
+        - '^manager \| Ready.*Drain'
+        - '^web-server\.\d \| docker1 \| ⟨running⟩'
+        - '^web-server\.\d \| docker2 \| ⟨running⟩'
     publish:
       {
         ingress: ['^manager \| 8080 ⟨published⟩ \| ⟨no task⟩ \| web-server\.\d$', '\| manager:8080 \| .*⟨no task here⟩']
@@ -125,8 +128,8 @@ lessons:
       { ingress: ['\| manager:8080 \| web-server', '\| docker1:8080 \| web-server', '\| docker2:8080 \| web-server'] }
     close: { ingress: ['^manager \| 80 ⟨published⟩'] }
   access-discovery:
-    publish: { replicas: ['^manager \| Ready.*'] }
-    more: { replicas: ['^my-web\.5 \| \w+ \| ⟨running⟩'] }
+    services: { replicas: ['^manager \| Ready.*'] }
+    lookup: { replicas: ['^my-web\.5 \| \w+ \| ⟨running⟩'] }
     ingress: { replicas: ['^stranger\.1 \| docker2 \| ⟨running⟩'] }
     introduce: { replicas: ['^cache\.2 \| \w+ \| ⟨running⟩'] }
   access-updates:
@@ -136,7 +139,7 @@ lessons:
         replicas:
           ['^web-update\.3 2\.2\.32 \| docker[12] \| ⟨running⟩', '^web-update\.3 2\.2\.31 \| docker[12] \| ⟨shutdown⟩']
       }
-    typo: { replicas: ['^web-update\.6 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
+    inspect: { replicas: ['^web-update\.6 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
     fail: { replicas: ['⟨paused⟩', '^web-update\.\d 2\.4\.16 \| docker2 \| ⟨rejected⟩'] }
     rollback: { replicas: ['^web-update\.1 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
   classic-swarm:

@@ -42,7 +42,10 @@ it('a rolling update is undone and repeated in larger groups, and both branches 
 	await prompted(page, 'mgr1');
 	expect(await title(page)).toBe(heading);
 	expect(await reached(page)).toBe(0);
-	await runCommand(page, '--update-parallelism 6');
+	await typeLine(
+		page,
+		'docker service update -d --image nigelpoulton/tu-demo:v1 --update-parallelism 6 --update-delay 0s uber-svc'
+	);
 	await page.evaluate(() => window.swarmlab.play());
 	await expect.poll(() => reached(page)).toBe(1);
 	await page.getByRole('button', { name: timeMachine.open(2) }).click();

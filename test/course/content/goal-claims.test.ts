@@ -35,13 +35,10 @@ test('a goal that repeats or undoes something follows the one above it, or asks 
 		({ text, isFirst }) => !isFirst && /\b(?:again|after|back (?:on|up)|reopen|repair|unfreeze)\b/i.test(text)
 	);
 	expect(idsOf(ordered.filter(({ follows }) => !follows))).toEqual([
-		'access-mesh/away 3', // compares the requests' times with the stop
 		'deep-dive-backup/address 3', // needs the command with the wrong address
 		'deep-dive-backup/backup 2', // needs a copy that was made while Docker was stopped
 		'deep-dive-backup/whole 2', // "Back up" is no order
 		'deep-dive-backup/whole 3', // needs the backup
-		'deep-dive-networks/service 2', // repeats an earlier step, while a task is running
-		'deep-dive-networks/tunnel 3', // needs a request after the timeout
 		'live-running/routine 2', // needs the upgrade
 		'quick-start-pitfalls/latest 3', // needs a request after the update
 		'quick-start-services/login 3', // needs a command after the login
@@ -64,7 +61,6 @@ test("a goal's condition has each name that its text has", () => {
 		);
 	expect(lacking.sort()).toEqual([
 		'access-discovery/ingress 1: ingress', // a published port connects to it
-		'deep-dive-logs/race 1: api', // has to be missing, which makes the task fail
 		'quick-start-swarm/info 1: node1', // all machines
 		'quick-start-swarm/info 1: node2',
 		'ship-compose/bind 1: mgr1', // any worker

@@ -100,7 +100,7 @@ test('a note leaves room to name the next card, but only for a learner who follo
 });
 
 test("the page doesn't suggest waiting for an update that the learner should look at", () => {
-	const play = playAt('deep-dive-updates/mixed');
+	const play = playAt('deep-dive-updates/remember');
 	play.type(solutionOf(play.runner.step).slice(0, 1));
 	expect(allowsNextCard(new CuriousLearner(play).finding())).toBe(true);
 });
