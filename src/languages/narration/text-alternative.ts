@@ -111,13 +111,12 @@ export function raftText(view: RaftViewModel, language: Language, now = 0, isAsk
 export function withDisks(
 	{ sentence, tables }: TextAlternative,
 	{ disks }: RaftViewModel,
-	language: Language,
-	isAsked = false
+	language: Language
 ): TextAlternative {
 	const t = CLUSTER_TEXTS[language].raft.disk;
 	const rows = disks.map((disk) => ({
 		key: disk.machine,
-		cells: [disk.machine, t.content[disk.kind][0]!, isAsked ? '' : t.loss(disk)[0]!],
+		cells: [disk.machine, t.content[disk.kind][0]!, t.loss(disk)[0]!],
 		seq: undefined
 	}));
 	return { sentence, tables: rows.length > 0 ? [{ ...t.table, rows }, ...tables] : tables };

@@ -60,7 +60,9 @@ describe("predictions aren't given away before the learner answers", () => {
 	it('a leak is found in a title, a goal, a text, a command and a note', () => {
 		const question = questions.find(
 			({ lesson, prediction }) =>
-				lesson.id === 'deep-dive-services' && lesson.language === 'en' && prediction.ask.includes('Which containers does it run')
+				lesson.id === 'deep-dive-services' &&
+				lesson.language === 'en' &&
+				prediction.ask.includes('Which containers does it run')
 		)!;
 		const { lesson, index, prediction } = question;
 		const told = 'A global service needs a task on every available node';

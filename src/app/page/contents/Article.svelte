@@ -84,6 +84,7 @@
 
 <style>
 	main {
+		position: relative;
 		flex: 1;
 		min-height: 0;
 		overflow: auto;

@@ -260,7 +260,7 @@ export const raft = {
 		table: { caption: 'If a disk is stolen', head: ['Machine', 'On the disk', 'Result'] },
 		content: {
 			open: ['Encrypted log, with its key beside it', 'Log and its key'],
-			locked: ['Encrypted log, with its key locked', 'Log, key locked'],
+			locked: ['Encrypted log, with an encrypted key', 'Encrypted key'],
 			worker: ["No copy of Raft's log", 'No log']
 		},
 		loss({ kind, secrets }: Disk): string[] {

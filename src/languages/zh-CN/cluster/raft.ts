@@ -194,7 +194,7 @@ export const raft: ClusterTexts['raft'] = {
 		table: { caption: '如果磁盘被偷', head: ['机器', '磁盘上的内容', '后果'] },
 		content: {
 			open: ['加密的日志，密钥就在旁边', '日志和密钥'],
-			locked: ['加密的日志，密钥已上锁', '密钥已上锁'],
+			locked: ['加密的日志，密钥也已加密', '密钥已加密'],
 			worker: ['没有 Raft 日志', '没有日志']
 		},
 		loss({ kind, secrets }) {

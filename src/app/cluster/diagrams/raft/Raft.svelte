@@ -45,7 +45,7 @@
 
 	function textAlternative(): TextAlternative {
 		const text = raftText(view, language, playing ? coarseTime(now, speed) : now, isAsked);
-		return disks ? withDisks(text, view, language, isAsked) : text;
+		return disks ? withDisks(text, view, language) : text;
 	}
 </script>
 

@@ -94,7 +94,7 @@
 
 	function labelOf(row: FrameRow, manager: RaftManager | undefined): string {
 		const { disk } = layout.disks.find((one) => one.disk.machine === row.node.mark.machine) ?? {};
-		const stored = disk ? [t.disk.content[disk.kind][0], ...(isAsked ? [] : [t.disk.loss(disk)[0]])] : [];
+		const stored = disk ? [t.disk.content[disk.kind][0], t.disk.loss(disk)[0]] : [];
 		if (!manager) return [texts.machine.label(row.node.mark), ...stored].join(texts.comma);
 		const believed = beliefs && view.seenBy === '' ? beliefsOf(view, manager.machine, texts, isAsked) : [];
 		return [t.label(manager, isAsked), ...believed.map(({ wordings }) => wordings[0]), ...stored].join(texts.comma);

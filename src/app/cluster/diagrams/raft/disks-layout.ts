@@ -17,13 +17,11 @@ const GAP = 10;
 const CONTENT = sans(12);
 const LOSS = sans(12, 600);
 
-/** @param isAsked true to leave out what a thief reads, which may be a prediction's answer */
 export function disksLayout(
 	disks: readonly Disk[],
 	frame: Frame,
 	{ x, width }: Stretch,
-	{ raft: { disk: t } }: ClusterTexts,
-	isAsked: boolean
+	{ raft: { disk: t } }: ClusterTexts
 ): PlacedDisk[] {
 	const fitting = (wordings: readonly string[], room: number, font: Font): string =>
 		wordings.find((one) => widthIn(one, font) <= room) ?? '';
@@ -35,7 +33,7 @@ export function disksLayout(
 		if (!row) return [];
 		const middle = row.y + row.height / 2;
 		const height = Math.min(28, row.height - 4);
-		const loss = isAsked ? '' : fitting(t.loss(disk), width - diskWidth - GAP, LOSS);
+		const loss = fitting(t.loss(disk), width - diskWidth - GAP, LOSS);
 		const tone = ({ open: 'bad', locked: 'good', worker: 'quiet' } as const)[disk.kind];
 		const labels = [
 			labelAt(contentOf(disk), x + SIGN, middle, CONTENT, disk.kind === 'worker' ? 'quiet' : 'ink'),

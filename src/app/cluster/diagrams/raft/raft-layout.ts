@@ -171,7 +171,7 @@ export function raftLayout(view: RaftViewModel, options: RaftOptions): RaftLayou
 		timers,
 		exchanges,
 		log,
-		disks: hasDisks ? disksLayout(view.disks, frame, diskStretch, texts, isAsked) : [],
+		disks: hasDisks ? disksLayout(view.disks, frame, diskStretch, texts) : [],
 		tasks,
 		links: linksOf(view, frame),
 		labels
