@@ -190,6 +190,7 @@ function mergeCourses(first: Course, second: Course): Course {
 		chapters,
 		defaults: new Map([...second.defaults, ...first.defaults]),
 		incidents: new Map([...(second.incidents ?? []), ...(first.incidents ?? [])]),
+		deeper: new Map([...(second.deeper ?? []), ...(first.deeper ?? [])]),
 		formerCores: first.formerCores?.length ? first.formerCores : (second.formerCores ?? []),
 		...(afterCore && { afterCore }),
 		electives: [...(first.electives ?? []), ...(second.electives ?? []).filter((id) => !taken.has(id))],

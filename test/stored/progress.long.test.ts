@@ -6,6 +6,8 @@ import { loadProgress, loadProgressFile } from '../../src/app/work/saving/load-p
 import { integrityOf } from '../../src/classroom/progress/checksum.ts';
 import { readCode, writeCode } from '../../src/classroom/progress/code.ts';
 import { signatureIn } from '../../src/classroom/progress/progress-file.ts';
+import { answerKey } from '../../src/classroom/progress/progress.ts';
+import { questionsIn } from '../../src/core/lesson/lesson-types.ts';
 import { earlierSteps } from '../../src/site/editions.ts';
 import { TestBox } from '../app/storage/box.ts';
 import { handIn, LESSON_IDS, progressIn } from './browser-data.ts';
@@ -37,8 +39,8 @@ function importCode(code: string, storage: PageStorage): object {
 	return { name: read.signature.learner?.name };
 }
 
-it.each(casesOf<{ handedInAgain?: Row[] }>('progress'))('%s', async (_, { release, name, expected }) => {
-	const { handedInAgain, ...parts } = expected;
+it.each(casesOf<{ handedInAgain?: Row[]; droppedQuestions?: string[] }>('progress'))('%s', async (_, { release, name, expected }) => {
+	const { handedInAgain, droppedQuestions = [], ...parts } = expected;
 	const box = new TestBox();
 	const storage = new PageStorage(() => box);
 	const owner = name.startsWith('./')
@@ -51,15 +53,17 @@ it.each(casesOf<{ handedInAgain?: Row[] }>('progress'))('%s', async (_, { releas
 	);
 	expect({ ...owner, progress, steps, finished }).toMatchObject(parts);
 
-	// Today's lessons still have every step and every question that the progress mentions.
+	// Today's lessons still have every step that the progress mentions, and every question but those dropped on purpose.
+	const unasked: string[] = [];
 	for (const [id, { step, done, answers }] of Object.entries(progress)) {
 		expect(STEPS.get(id)![0], id).toContain(step);
 		expect(
 			todaysLesson(id).steps.flatMap((one) => [one.id, ...one.was]),
 			id
 		).toEqual(expect.arrayContaining(done));
-		const asked = todaysLesson(id).steps.flatMap((one) => one.blocks.map(({ type }) => `${one.id}/${type}`));
-		expect(asked, id).toEqual(expect.arrayContaining(Object.keys(answers)));
+		const asked = todaysLesson(id).steps.flatMap((one) => questionsIn(one).map((question) => answerKey(one, question)));
+		unasked.push(...Object.keys(answers).flatMap((key) => (asked.includes(key) ? [] : `${id}/${key}`)));
 	}
+	expect(unasked.sort()).toEqual(droppedQuestions);
 	if (handedInAgain) expect(await handIn(storage)).toMatchObject(likeRows(handedInAgain));
 });

@@ -84,11 +84,10 @@ function textOf(block: Block): string {
 	}
 }
 
-/** The point in a step: before the answer, between the answer and the experiment, or after the step is over. */
-type Moment = 'asked' | 'answered' | 'over';
+/** The point in a step: before the answer, or between the answer and the experiment. */
+type Moment = 'asked' | 'answered';
 
 function shownAt({ blocks, gates = [] }: Step, prediction: Prediction, moment: Moment): Block[] {
-	if (moment === 'over') return blocks;
 	const asked = blocks.indexOf(prediction);
 	if (moment === 'asked') return blocks.slice(0, asked);
 	const end = gates.find(({ from }) => from > asked)?.from ?? blocks.length;

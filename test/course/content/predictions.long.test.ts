@@ -33,18 +33,19 @@ describe("predictions aren't given away before the learner answers", () => {
 				({ of, sentence, common }) => `${nameOf(question)} — the ${of} [${common.join(', ')}] is in "${sentence}"`
 			);
 		});
-		const unhidden = questions.filter(
-			({ lesson, index, prediction }) => leaksOf(lesson, index, prediction, 'over').length > 0
-		);
+		const planted = questions.filter(({ lesson, index, prediction }) => {
+			const summary = htmlToText(printedAnswer(prediction.choices).because);
+			return leaksOf({ ...lesson, summary }, index, prediction).length > 0;
+		});
 		console.log(
 			LANGUAGES.map(
 				(language) => `${language}: ${questions.filter(({ lesson }) => lesson.language === language).length} questions`
 			).join(', '),
-			`in ${new Set(lessons.map(({ id }) => id)).size} lessons; ${given.length} answered beforehand, ${unhidden.length} if the page hid nothing`
+			`in ${new Set(lessons.map(({ id }) => id)).size} lessons; ${given.length} answered beforehand, ${planted.length} if the summary had their reasons`
 		);
 		expect(given).toEqual([]);
-		// As a control, the detector must find leaks when nothing is hidden.
-		expect(unhidden.length).toBeGreaterThan(5);
+		// As a control, the detector must find leaks where we plant them.
+		expect(planted.length / questions.length).toBeGreaterThan(0.9);
 	});
 
 	it('no lesson gets a warning, and one without its `after` fences or `show` does', () => {

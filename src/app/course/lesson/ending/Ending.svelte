@@ -47,9 +47,10 @@
 		const { entries } = app.course;
 		const place = entries.find(({ id }) => id === lesson.id)?.deeper;
 		const source = place && entries.find(({ chapter }) => chapter?.id === place.chapter)?.chapter!.source;
-		if (!source) return undefined;
+		const titles = place && source?.sections?.[place.section];
+		if (!titles) return undefined;
 		const { lessonLanguage } = settings;
-		const section = inLanguage(source.sections![place.section]!, lessonLanguage);
+		const section = inLanguage(titles, lessonLanguage);
 		return { place, text: t.place(section, inLanguage(source.name ?? source.title, lessonLanguage)) };
 	});
 	let missed = $derived(
