@@ -248,7 +248,7 @@ chapters:
         overlay: { en: Services on an overlay network, zh-CN: 创建 overlay 网络并部署 service }
         verify: { en: Checking the names, zh-CN: 验证 }
         updates: { en: Rolling updates, zh-CN: 滚动更新 service }
-        rollback: { en: Rollback, zh-CN: 回滚 }
+        rollback: { en: Rollback, zh-CN: rollback（回滚） }
     lessons:
       - access-mesh
       - access-discovery

@@ -112,6 +112,8 @@ export class ClusterView {
 	 * a diagram.
 	 */
 	readonly gone = new Map<string, TaskSummary>();
+	/** The IDs of the nodes that have been removed. Their machines still think that they're members. */
+	readonly removedNodes = new Set<string>();
 	/** Maps a task's ID to the ID of the first task that replaced it. */
 	readonly successors = new Map<string, string>();
 	/** The scheduler's last decision about each task, by task ID. */
@@ -233,6 +235,7 @@ export class ClusterView {
 			}
 			case 'node.state':
 				if (event.was !== event.node.state || event.gone) this.nodeStateAt.set(event.node.id, event.t);
+				if (event.gone) this.removedNodes.add(event.node.id);
 				return;
 			case 'node.spec':
 				if (this.step.number > 0 && event.what.includes('label'))

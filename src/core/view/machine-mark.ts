@@ -19,9 +19,10 @@ export interface MachineMark {
 	 * - 'left': it has left the swarm.
 	 * - 'cut': a partition separates it from the leader.
 	 * - 'other': it's in another swarm.
+	 * - 'removed': a manager has removed its node, but it hasn't left.
 	 * - 'alone': it isn't a listed node, and there's no leader.
 	 */
-	away: '' | 'left' | 'cut' | 'other' | 'alone';
+	away: '' | 'left' | 'cut' | 'other' | 'removed' | 'alone';
 	/** The node's state in the store, or 'none' if the machine isn't a node. */
 	state: NodeSummary['state'] | 'none';
 	/** The manager status that `docker node ls` shows. '' for a worker, or if there's no leader. */
@@ -123,9 +124,14 @@ export function hasOtherLeader({ rafts }: ClusterView, name: string): boolean {
 function insteadOf(view: ClusterView, name: string): Pick<MachineMark, 'instead'> {
 	const machine = view.machines.get(name);
 	if (hasOtherLeader(view, name)) return { instead: 'other' };
-	if (memberNode(view, name)) return {};
+	if (memberNode(view, name) || isRemoved(view, name)) return {};
 	if (machine?.swarm === 'pending') return { instead: 'joining' };
 	return machine?.swarm === 'active' && view.leader() ? { instead: 'other' } : {};
+}
+
+function isRemoved({ machines, removedNodes }: ClusterView, name: string): boolean {
+	const machine = machines.get(name);
+	return machine?.swarm === 'active' && removedNodes.has(machine.nodeId);
 }
 
 function faultsOf(view: ClusterView, name: string): Pick<MachineMark, 'troubles'> {
@@ -151,6 +157,7 @@ function awayOf(view: ClusterView, name: string, node: NodeSummary | undefined):
 	if (view.seenBy !== '' || node?.state === 'down') return '';
 	const machine = view.machines.get(name);
 	if (hasOtherLeader(view, name)) return 'other';
+	if (!node && isRemoved(view, name)) return 'removed';
 	if (!node) return machine?.swarm !== 'active' ? '' : view.leader() ? 'other' : 'alone';
 	if (machine?.swarm === 'inactive' || isFormer(view, name, node)) return 'left';
 	const side = view.partition.find((machines) => machines.includes(name));

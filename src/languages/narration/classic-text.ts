@@ -83,8 +83,7 @@ export function scheduleText(model: ScheduleViewModel, language: Language): Text
 /** Says what a node had of what the container asks for: its labels and its reserved memory. */
 export function premisesText({ labels, memory }: DecisionRow, language: Language): string {
 	const { schedule, comma } = CLUSTER_TEXTS[language].classic;
-	const reserved =
-		memory && schedule.reserved(resourceText('memory', memory.reserved), resourceText('memory', memory.total));
+	const reserved = memory && schedule.reserved(resourceText('memory', memory.reserved));
 	return [...labels, ...(reserved ? [reserved] : [])].join(comma);
 }
 

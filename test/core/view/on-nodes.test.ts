@@ -149,3 +149,10 @@ test('the registry shows when a tag no longer points to the image that a service
 	story.do(`docker service rm web && docker service create -d --name web ${name}`);
 	expect(behind()).toEqual([]);
 });
+
+test("a machine whose node was removed isn't said to be in another swarm", () => {
+	const story = Story.swarm(1, 1).do('docker node rm --force wrk1');
+	const { outsiders } = raftView(story.world.view, shapeOf);
+	expect(outsiders.map(({ mark }) => CLUSTER_TEXTS.en.raft.outsider(mark))).toEqual(['was removed']);
+	expect(outsiders[0]!.mark.instead).toBeUndefined();
+});

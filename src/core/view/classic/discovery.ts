@@ -12,12 +12,14 @@ export interface DiscoveryViewModel {
 	places: DiscoveryBackend[];
 	/** The Docker hosts, and any other machine that has tried to register an address. */
 	hosts: DiscoveryHost[];
+	/** How many of the first backends the hosts' states are about: the newest, and others on the same machine. */
+	current: number;
 }
 
 export interface DiscoveryHost {
 	machine: string;
 	condition: MachineMark['condition'];
-	/** In the first backend, the machine registers its own address, only others' addresses, is just listed, or is missing. */
+	/** In the current backends, the machine registers its own address, only others' addresses, is just listed, or is missing. */
 	state: 'registered' | 'agent' | 'listed' | 'missing';
 }
 
@@ -146,17 +148,23 @@ export function discoveryViewModel(cluster: ClusterView, now: number): Discovery
 		// A manager doesn't report what it reads from a file or static list, so infer that from its engines.
 		if (at.isStatic) for (const { address, seq } of engines.values()) addStatic(at, address, seq);
 	}
-	for (const { entries, writers } of places.values()) {
+	for (const backend of places.values()) {
+		const { entries, writers, refused } = backend;
+		if (entries.some(({ value }) => value === refused?.address)) backend.refused = undefined;
 		entries.sort((a, b) => (a.key + a.value < b.key + b.value ? -1 : 1));
 		for (const entry of entries.filter(({ isLock }) => !isLock))
 			entry.writer = writers.find(({ address }) => address === entry.value)?.machine ?? '';
 	}
 	// Put a refusal and the newest backends first, because the diagram may not have space for all.
 	const sorted = [...places.values()].reverse().sort((a, b) => Number(!a.refused) - Number(!b.refused));
-	return { places: sorted, hosts: sorted[0] ? hostsOf(cluster, sorted[0]) : [] };
+	const older = sorted.findIndex(({ where }, i) => i > 0 && (where === '' || where !== sorted[0]!.where));
+	const current = older < 0 ? sorted.length : older;
+	return { places: sorted, current, hosts: current > 0 ? hostsOf(cluster, sorted.slice(0, current)) : [] };
 }
 
-function hostsOf(cluster: ClusterView, { entries, refused }: DiscoveryBackend): DiscoveryHost[] {
+function hostsOf(cluster: ClusterView, places: readonly DiscoveryBackend[]): DiscoveryHost[] {
+	const entries = places.flatMap((place) => place.entries);
+	const { refused } = places[0]!;
 	const writers = entries.map(({ writer }) => writer);
 	const stateOf = (machine: string): DiscoveryHost['state'] => {
 		const own = entries.filter(({ host }) => host === machine);

@@ -41,7 +41,7 @@ export interface ClassicTexts {
 		/** Shown instead of a rank if the node doesn't have enough resources. */
 		noRoom: string;
 		/** Says how much of a node's memory is reserved. */
-		reserved(amount: string, total: string): string;
+		reserved(amount: string): string;
 		last: string;
 		none: string;
 		softGivenUp: string;

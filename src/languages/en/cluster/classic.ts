@@ -50,7 +50,7 @@ export const classic: ClassicTexts = {
 		stopped: 'ruled out',
 		containers: 'Containers before',
 		noRoom: 'out of resources',
-		reserved: (amount, total) => `${amount} of ${total} reserved`,
+		reserved: (amount) => `${amount} reserved`,
 		last: 'Decisions',
 		none: 'no node',
 		softGivenUp: 'No node met every requirement, so Swarm ignored the optional ones, marked with ~.',
@@ -72,7 +72,7 @@ export const classic: ClassicTexts = {
 			const { ranked, best } = rankedIn(d);
 			const but = ranked < left ? `, but only ${ranked} had enough resources` : '';
 			if (best > 1)
-				return `${who} nodes passed the filters${but}. ${best === 2 ? 'Two' : best} of them were equally good, and Swarm picked ${d.chosen} for ${what}.`;
+				return `${who} nodes passed the filters${but}. ${best === 2 ? 'Two' : best} were equally good, and Swarm picked ${d.chosen} for ${what}.`;
 			const how = { spread: 'prefers empty nodes', random: 'leaves it to chance' }[d.strategy] ?? 'prefers full nodes';
 			return `${who} nodes passed the filters${but}. The ${d.strategy} strategy ${how}, and picked ${d.chosen} for ${what}.`;
 		},
@@ -98,7 +98,7 @@ export const classic: ClassicTexts = {
 			classic.discovery.place[kind] + (kind === 'token' || where === '' ? '' : ` on ${where}`),
 		columns: [['Docker hosts', 'Hosts'], ['Discovery'], ['Swarm managers', 'Manager']],
 		host: { registered: 'registered', agent: 'only an agent', listed: 'listed', missing: 'not listed' },
-		hosts: { caption: 'Docker hosts', head: ['Host', 'In the first list'] },
+		hosts: { caption: 'Docker hosts', head: ['Host', 'State'] },
 		entry: { caption: 'Keys', head: ['Key', 'Value', 'Expires in'] },
 		readers: { caption: 'Read by', head: ['Manager', 'Machine', 'How'] },
 		writers: { caption: 'Written by', head: ['Agent on', 'Address', 'To'] },

@@ -52,7 +52,14 @@ export const machine = {
 	former: 'old entry',
 	condition: { up: '', down: 'stopped', off: 'no power', paused: 'paused', locked: 'locked' },
 	conditionOf: (mark: MachineMark): string => (mark.isPresumed ? 'down' : machine.condition[mark.condition]),
-	away: { '': '', left: 'has left', cut: 'cut off', other: 'in another swarm', alone: 'in a swarm without managers' },
+	away: {
+		'': '',
+		left: 'has left',
+		cut: 'cut off',
+		other: 'in another swarm',
+		removed: 'was removed',
+		alone: 'in a swarm without managers'
+	},
 	/** Label for a node whose failure the managers haven't detected yet. */
 	unnoticed: 'not noticed yet',
 	/** Labels for faults on a machine that's still running. */

@@ -40,7 +40,14 @@ export const machine: ClusterTexts['machine'] = {
 	former: '旧记录',
 	condition: { up: '', down: '已停止', off: '断电', paused: '已暂停', locked: '已锁定' },
 	conditionOf: (mark) => (mark.isPresumed ? '失联' : machine.condition[mark.condition]),
-	away: { '': '', left: '已离开集群', cut: '失联', other: '在另一个集群中', alone: '所在集群已没有管理节点' },
+	away: {
+		'': '',
+		left: '已离开集群',
+		cut: '失联',
+		other: '在另一个集群中',
+		removed: '已被移出集群',
+		alone: '所在集群已没有管理节点'
+	},
 	unnoticed: '集群里的状态还没有更新',
 	broken: { disk: '磁盘已满', clock: '时钟不准', port: '端口被封锁' },
 	head(mark: MachineMark): string {

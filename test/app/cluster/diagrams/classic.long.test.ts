@@ -64,6 +64,20 @@ it('keeps the lines to the client and the nodes after a request, and shows lists
 	});
 });
 
+it('a refusal ends once its address is on the list', () => {
+	const world = new ClassicWorld('1.2.5');
+	world.run('laptop', 'echo 192.168.0.42:2375 > /tmp/hosts');
+	world.run('laptop', 'swarm manage -H tcp://0.0.0.0:4000 --heartbeat 1s file:///tmp/hosts > /dev/null 2>&1 &');
+	world.run('laptop', 'swarm join --advertise 192.168.0.43:2375 file:///tmp/hosts > /dev/null 2>&1 &');
+	world.wait(500);
+	const now = () => discoveryViewModel(world.world.view, world.world.sim.now);
+	expect(now().places[0]!.refused).toBeDefined();
+	world.run('laptop', 'echo 192.168.0.43:2375 >> /tmp/hosts');
+	world.wait(5000);
+	expect(now().places[0]!.refused).toBeUndefined();
+	expect(now().hosts.map(({ state }) => state)).toEqual(['listed', 'listed', 'missing']);
+});
+
 describe.each(LANGUAGES)('in %s', (language) => {
 	it('every node, manager, row, key and decision of the text is drawn, at each size, and no coordinate is missing', () => {
 		const world = new ClassicWorld('1.2.5');

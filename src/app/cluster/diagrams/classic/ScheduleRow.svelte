@@ -57,7 +57,7 @@
 		{@attach fromAction(draw, () => ({ moves, ms: TIMES.max }))}
 	/>
 	{#if !peek}
-		<text class="premises" x={layout.start + 4} y={y - 12}>
+		<text class="premises" x={layout.node.x - 10} y={y - 12}>
 			{firstThatFits([premises], layout.full - layout.start - 8, 12)}
 		</text>
 	{/if}
@@ -178,7 +178,7 @@
 		stroke: var(--panel);
 		stroke-width: 4;
 		paint-order: stroke;
-		text-anchor: start;
+		text-anchor: end;
 	}
 
 	.name {

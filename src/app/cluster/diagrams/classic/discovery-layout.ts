@@ -78,8 +78,8 @@ export function discoveryLayout(view: DiscoveryViewModel, width: number, texts: 
 		headings,
 		hosts,
 		places,
-		// Only the first list has arrows from the hosts, because those of the others would cross them.
-		arrows: [...(places[0] ? arrowsTo(places[0], hosts) : []), ...places.flatMap(arrowsFrom)]
+		// Only the current lists have arrows from the hosts, because those of older ones would cross them.
+		arrows: [...places.slice(0, view.current).flatMap((place) => arrowsTo(place, hosts)), ...places.flatMap(arrowsFrom)]
 	};
 }
 
