@@ -1,20 +1,15 @@
 <!-- @component An article's page, for reading along. It lists the article's sections with our steps and their progress. -->
 <script lang="ts">
-	import { byLanguage, folderOf } from '../../../core/locale/languages.ts';
-	import type { ArticleTexts } from '../../../languages/en/article.ts';
 	import { overview } from '../../catalog/overview.ts';
 	import Cell from '../../course/lesson/navigation/StepCell.svelte';
 	import { writeRoute } from '../../routing/route.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { languageOfName, sectionsOf } from './article.ts';
-
-	const FILES = import.meta.glob<ArticleTexts>('../../../languages/*/article.ts', { eager: true, import: 'article' });
-	const TEXTS = byLanguage((language) => FILES[`../../../languages/${folderOf(language, 'article.ts')}/article.ts`]!);
+	import { ARTICLE_TEXTS, languageOfName, sectionsOf } from './article.ts';
 
 	let { route }: { route: { chapter: string; section?: string } } = $props();
 	const { settings, course, saving, lessons } = useApp();
-	let t = $derived(TEXTS[settings.language]);
+	let t = $derived(ARTICLE_TEXTS[settings.language]);
 	let saved = $derived(saving.allProgress.all());
 	let entries = $derived(course.entries.filter(({ chapter }) => chapter?.id === route.chapter));
 	let [chapter] = $derived(overview(entries, settings.lessonLanguage, (id) => saved[id], undefined));

@@ -1,8 +1,15 @@
 // Maps the sections of an article to the steps that follow them.
 import type { Progress } from '../../../classroom/progress/progress.ts';
-import { inLanguage, type LanguageTag } from '../../../core/locale/languages.ts';
+import { byLanguage, folderOf, inLanguage, type LanguageTag } from '../../../core/locale/languages.ts';
+import type { ArticleTexts } from '../../../languages/en/article.ts';
 import { cellOf, type CellView } from '../../catalog/overview.ts';
 import { headOf, type CourseEntry } from '../../catalog/site-index.ts';
+
+const FILES = import.meta.glob<ArticleTexts>('../../../languages/*/article.ts', { eager: true, import: 'article' });
+
+export const ARTICLE_TEXTS = byLanguage(
+	(language) => FILES[`../../../languages/${folderOf(language, 'article.ts')}/article.ts`]!
+);
 
 interface ArticleStep extends CellView {
 	lesson: string;

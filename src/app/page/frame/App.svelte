@@ -22,7 +22,6 @@
 	import SheetLayout from './layouts/SheetLayout.svelte';
 	import NoticeBar from './NoticeBar.svelte';
 	import {
-		ARTICLE_PAGE,
 		CHEAT_SHEET,
 		CLASS_PAGES,
 		COURSE_PAGES,
@@ -110,8 +109,8 @@
 		{const pages = $derived(COURSE_TITLES.current && COURSE_PAGES.current)}
 		{#if pages && router.route.page === 'home'}<pages.Home />{:else if pages}<pages.Contents />{/if}
 	{:else if router.route.page === 'article'}
-		{const article = $derived(COURSE_TITLES.current && ARTICLE_PAGE.current)}
-		{#if article}<article.default route={router.route} />{/if}
+		{const pages = $derived(COURSE_TITLES.current && COURSE_PAGES.current)}
+		{#if pages}<pages.Article route={router.route} />{/if}
 	{:else if router.route.page === 'class'}
 		{const pages = $derived(COURSE_TITLES.current && CLASS_PAGES.current)}
 		{#if pages}<pages.default link={router.route.link} />{/if}

@@ -8,9 +8,8 @@ import { WATCH } from '../../course/watch/lazy.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { LazyViews } from '../../state/app-context.ts';
 
-/** The home page and the table of contents. */
+/** The home page, the table of contents and the articles' pages. */
 export const COURSE_PAGES = new Lazy(() => import('../contents/course-pages.ts'));
-export const ARTICLE_PAGE = new Lazy(() => import('../contents/Article.svelte'));
 export const CLASS_PAGES = new Lazy(() => import('../../class/ClassPages.svelte'));
 export const CHEAT_SHEET = new Lazy(() => import('../../course/cheat-sheet/CheatSheet.svelte'));
 export const ERROR_EXAMPLE = new Lazy(() => import('../../errors/Example.svelte'));
@@ -34,8 +33,7 @@ export const VIEWS: LazyViews = {
 	ofPage(page) {
 		// An embed passes through these routes on its way to a sandbox, but never shows them.
 		if ((page === 'home' || page === 'start') && document.documentElement.hasAttribute('data-embed')) return [];
-		if (page === 'home' || page === 'contents') return [COURSE_PAGES, COURSE_TITLES];
-		if (page === 'article') return [ARTICLE_PAGE, COURSE_TITLES];
+		if (page === 'home' || page === 'contents' || page === 'article') return [COURSE_PAGES, COURSE_TITLES];
 		if (page === 'class') return [CLASS_PAGES, COURSE_TITLES];
 		if (page === 'cheat-sheet') return [CHEAT_SHEET];
 		if (page === 'drill') return [DRILL_PAGE];
