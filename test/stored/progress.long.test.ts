@@ -39,31 +39,36 @@ function importCode(code: string, storage: PageStorage): object {
 	return { name: read.signature.learner?.name };
 }
 
-it.each(casesOf<{ handedInAgain?: Row[]; droppedQuestions?: string[] }>('progress'))('%s', async (_, { release, name, expected }) => {
-	const { handedInAgain, droppedQuestions = [], ...parts } = expected;
-	const box = new TestBox();
-	const storage = new PageStorage(() => box);
-	const owner = name.startsWith('./')
-		? importFile(release.read(name), storage)
-		: importCode(release.link(name), storage);
-	const progress = progressIn(storage).all();
-	const steps = Object.values(progress).flatMap(({ done }) => done).length;
-	const finished = Object.keys(progress).filter((id) =>
-		todaysLesson(id).steps.every((step) => progress[id]!.done.includes(step.id))
-	);
-	expect({ ...owner, progress, steps, finished }).toMatchObject(parts);
+it.each(casesOf<{ handedInAgain?: Row[]; droppedQuestions?: string[] }>('progress'))(
+	'%s',
+	async (_, { release, name, expected }) => {
+		const { handedInAgain, droppedQuestions = [], ...parts } = expected;
+		const box = new TestBox();
+		const storage = new PageStorage(() => box);
+		const owner = name.startsWith('./')
+			? importFile(release.read(name), storage)
+			: importCode(release.link(name), storage);
+		const progress = progressIn(storage).all();
+		const steps = Object.values(progress).flatMap(({ done }) => done).length;
+		const finished = Object.keys(progress).filter((id) =>
+			todaysLesson(id).steps.every((step) => progress[id]!.done.includes(step.id))
+		);
+		expect({ ...owner, progress, steps, finished }).toMatchObject(parts);
 
-	// Today's lessons still have every step that the progress mentions, and every question but those dropped on purpose.
-	const unasked: string[] = [];
-	for (const [id, { step, done, answers }] of Object.entries(progress)) {
-		expect(STEPS.get(id)![0], id).toContain(step);
-		expect(
-			todaysLesson(id).steps.flatMap((one) => [one.id, ...one.was]),
-			id
-		).toEqual(expect.arrayContaining(done));
-		const asked = todaysLesson(id).steps.flatMap((one) => questionsIn(one).map((question) => answerKey(one, question)));
-		unasked.push(...Object.keys(answers).flatMap((key) => (asked.includes(key) ? [] : `${id}/${key}`)));
+		// Today's lessons still have every step that the progress mentions, and every question but those dropped on purpose.
+		const unasked: string[] = [];
+		for (const [id, { step, done, answers }] of Object.entries(progress)) {
+			expect(STEPS.get(id)![0], id).toContain(step);
+			expect(
+				todaysLesson(id).steps.flatMap((one) => [one.id, ...one.was]),
+				id
+			).toEqual(expect.arrayContaining(done));
+			const asked = todaysLesson(id).steps.flatMap((one) =>
+				questionsIn(one).map((question) => answerKey(one, question))
+			);
+			unasked.push(...Object.keys(answers).flatMap((key) => (asked.includes(key) ? [] : `${id}/${key}`)));
+		}
+		expect(unasked.sort()).toEqual(droppedQuestions);
+		if (handedInAgain) expect(await handIn(storage)).toMatchObject(likeRows(handedInAgain));
 	}
-	expect(unasked.sort()).toEqual(droppedQuestions);
-	if (handedInAgain) expect(await handIn(storage)).toMatchObject(likeRows(handedInAgain));
-});
+);
