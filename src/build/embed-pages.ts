@@ -8,7 +8,7 @@ import { neededFiles } from './needed-files.ts';
 type Bundle = Rolldown.OutputBundle;
 type Target = string | string[] | false;
 
-/** Modules that an embedded lab loads as soon as it starts. */
+/** Modules that an embedded lab loads as soon as it starts, or with its first command. */
 const STARTUP_MODULES = [
 	'app/main.ts',
 	'app/xterm/live-screens.ts',
@@ -16,11 +16,12 @@ const STARTUP_MODULES = [
 	'app/embed/start.ts',
 	'app/cluster/views/cluster-views.ts',
 	'languages/en/cluster.ts',
-	'app/course/lesson/extras.ts'
+	'app/course/lesson/extras.ts',
+	'core/lesson/guide/step-diagnosis.ts'
 ];
 /** Matches the worker's entry and the chunks that it loads in the background. */
 const WORKER =
-	/^assets\/sim-(base|rolldown-runtime|first|lists|containers|tree|services|all-programs|catalog)-[^/]*\.js$/;
+	/^assets\/sim-(base|rolldown-runtime|first|lists|containers|tree|services|all-programs|catalog|explain-goal|goal-facts)-[^/]*\.js$/;
 /** Matches the fonts that always load. Other fonts only load for rare characters. */
 const FIRST_FONTS = /^assets\/mono-[^/]*\.woff2$/;
 

@@ -182,7 +182,7 @@ describe("a lab that hasn't been started", () => {
 		await expect.poll(() => pictures.count()).toBe(2);
 		expect(await pictures.allTextContents()).toEqual([
 			expect.stringContaining('curl'),
-			expect.stringMatching(/You split the network.*Side A.*Side B/)
+			expect.stringMatching(/You split the network.*Side A ↑, side B ↓.*Side A: 2/)
 		]);
 		expect(await page.locator('swarm-lab .nodes .node').count()).toBe(2);
 		expect(await page.locator('iframe').count()).toBe(0);
