@@ -424,7 +424,8 @@ it.each([
 		expect(head!.slice(0, 2)).toEqual([texts.table.learner, texts.csv.class]);
 		expect(learners.map(([name]) => name).sort()).toEqual(["'=1+1", 'Learner 006', '李娜']);
 		expect(new Set(learners.map((row) => row.length))).toEqual(new Set([head!.length]));
-		expect(learners.find(([name]) => name === '李娜')![5]).toBe('8');
+		// Her eight steps are from an earlier edition, and some of them have been merged since.
+		expect(learners.find(([name]) => name === '李娜')![5]).toBe('5');
 
 		for (const one of byTier([width], [1440, 1024, 390])) {
 			await page.setViewportSize({ width: one, height: 900 });

@@ -220,12 +220,12 @@ describe('the search', () => {
 		expect(await loaded()).toBe(1);
 		await page.locator('dialog input').fill('create a swarm');
 		await expect.poll(() => results(page).first().textContent()).toMatch(/^(?![^]*201[46]:)[^]*Create a swarm/);
-		await page.locator('dialog input').fill('leaked token');
-		await expect.poll(() => results(page).first().textContent()).toContain('Replace a leaked token');
-		expect(await results(page).first().locator('mark').first().textContent()).toMatch(/leaked|token/);
+		await page.locator('dialog input').fill('throw intruder');
+		await expect.poll(() => results(page).first().textContent()).toContain('Throw out an intruder');
+		expect(await results(page).first().locator('mark').first().textContent()).toMatch(/Throw|intruder/);
 		await site.picture(page, 'search-results');
 		await page.keyboard.press('Enter');
-		await heading(page).toBe('Replace a leaked token');
+		await heading(page).toBe('Throw out an intruder');
 		expect(await page.locator('dialog').count()).toBe(0);
 		await expect.poll(() => isFocused(page.locator('#lesson h1'))).toBe(true);
 	});
@@ -253,11 +253,11 @@ it.each([
 		locale: 'en-US',
 		colorScheme: 'light',
 		width: 1440,
-		typed: 'leaked token',
-		found: 'Replace a leaked token',
+		typed: 'throw intruder',
+		found: 'Throw out an intruder',
 		t: enSearch
 	},
-	{ locale: 'zh-CN', colorScheme: 'dark', width: 390, typed: '泄露的令牌', found: '更换泄露的令牌', t: zhSearch }
+	{ locale: 'zh-CN', colorScheme: 'dark', width: 390, typed: '入侵者', found: '赶走入侵者', t: zhSearch }
 ] as const)(
 	'the start page and the search fit $width px in $locale, and pass axe',
 	async ({ locale, colorScheme, width, typed, found, t }) => {

@@ -220,7 +220,6 @@ describe('without a mouse', () => {
 
 		// Running a command from the lesson dismisses the shell's "(y or n)" prompt. Letters typed afterwards must not trigger
 		// shortcuts.
-		await page.locator('#lesson .pass button').click();
 		const card = page.locator('#lesson .command .body').first();
 		const machine = (await card.locator('.node').innerText()).trim();
 		await page.evaluate((node) => window.swarmlab.type('\x15\t\t', { node }), machine);

@@ -46,7 +46,12 @@ function playLesson(): Recording {
 		if (!solution) continue;
 		if (index % 2 === 0) play.attempt(solution);
 		else {
-			for (const { node, text } of solution.actions.filter((action) => action.type === 'command')) {
+			for (const action of solution.actions) {
+				if (action.type !== 'command') {
+					play.attempt({ actions: [action] });
+					continue;
+				}
+				const { node, text } = action;
 				const { world } = play;
 				const ended = (): number =>
 					world.view.commands.filter(({ machine, code }) => machine === node && code !== undefined).length;

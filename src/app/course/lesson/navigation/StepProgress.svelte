@@ -173,6 +173,14 @@
 		min-height: 2.75rem;
 	}
 
+	/* The link is as easy to hit as a button, without taking a button's room. */
+	.touch .section {
+		display: flex;
+		align-items: center;
+		min-height: 2.75rem;
+		margin-block: -0.5rem;
+	}
+
 	.touch .cells {
 		gap: 1px;
 		margin-left: 0;
