@@ -103,7 +103,7 @@ describe('the contents', () => {
 
 it("another lesson starts at its top with its own terminals, and without the last one's hints", async () => {
 	// Both lessons have a step called "info", so the page can't detect the switch by the step's ID alone.
-	const page = await site.open('#/lesson/pi-swarm-mode/info', { viewport: { width: 1200, height: 640 } });
+	const page = await site.open('#/lesson/pi-swarm-mode/info', { viewport: { width: 1200, height: 520 } });
 	const text = page.locator('#lesson .scroll');
 	await showHint(page);
 	await expect.poll(() => page.locator('.ladder').textContent()).toContain('Hint 1');

@@ -22,7 +22,8 @@ const lesson = readLesson(
 	course
 );
 
-const figure = (page: Page) => page.locator('#lesson figure', { has: page.locator('.run') });
+const figures = (page: Page) => page.locator('#lesson figure', { has: page.locator('.run') });
+const figure = (page: Page) => figures(page).last();
 
 /** Returns the rows of the results table, and the number of simulations behind them. */
 async function table(page: Page): Promise<{ rows: string[][]; worlds: number }> {
@@ -79,6 +80,12 @@ async function reach(page: Page): Promise<void> {
 		await skipStep(page);
 		await page.keyboard.press('Alt+[');
 		await expect.poll(() => heading.textContent()).toBe(title);
+	}
+	const { length } = blocks.filter(({ type }) => type === 'experiment');
+	if (length > 1) {
+		// The first experiment answers the question, which reveals the second.
+		await figure(page).locator('.run button').click();
+		await expect.poll(() => figures(page).count()).toBe(length);
 	}
 	// Wait for the figure, because its plotting code is loaded on demand.
 	await figure(page).waitFor();

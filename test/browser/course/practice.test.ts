@@ -34,7 +34,7 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, `fault power on wrk2; sleep 30; docker service scale web=${replicas}`);
 		await page.evaluate(() => window.swarmlab.speed(100));
-		await page.locator('#ending a').waitFor({ state: 'attached' });
+		await page.locator('#ending .incident a').waitFor({ state: 'attached' });
 		await page.evaluate(() => window.swarmlab.speed(1));
 	}
 
@@ -65,7 +65,8 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 	await page.setViewportSize({ width: 1366, height: 768 });
 	await page.locator('#ending').getByText(practice.more(true, true)).click();
 	await page.locator('#ending .missed', { hasText: 'Two, like before' }).waitFor();
-	await page.locator('#ending a').waitFor();
+	await page.locator('#ending .incident a').waitFor();
+	expect(await page.locator('#ending .deeper a').getAttribute('href')).toBe('#/article/deep-dive/build');
 	await goHome();
 	expect(await card.count()).toBe(0);
 
