@@ -16,12 +16,16 @@ it("an article's page leads to its steps and shows their progress, and a step le
 	const section = page.locator('#lesson a.section');
 	await expect.poll(() => section.textContent()).toContain('Security and locking');
 	await page.evaluate(async () => {
-		await window.swarmlab.run('echo tea | docker secret create password -', { node: 'mgr1' });
+		await window.swarmlab.run('echo tea | docker secret create db_password -', { node: 'mgr1' });
 	});
 	await expect.poll(() => page.locator('[data-disk=open]').count()).toBe(3);
+	await page.getByRole('button', { name: 'Skip', exact: true }).click();
 	await page.evaluate(() => window.swarmlab.run('docker swarm update --autolock=true', { node: 'mgr1' }));
 	await expect.poll(() => page.locator('[data-disk=locked]').count()).toBe(3);
 
+	await page.waitForFunction(() =>
+		localStorage.getItem('swarmlab.progress.deep-dive-lock')?.includes('"done":["lock"')
+	);
 	await section.click();
 	await page.locator('[data-section=lock].named').waitFor();
 	await expect.poll(() => first.textContent()).toContain(en.step.state.done);

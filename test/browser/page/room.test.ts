@@ -114,5 +114,7 @@ it("keeps a large cluster's other terminals in a menu", async () => {
 	await site.picture(page, 'large-puzzle');
 	const { machines } = (await page.evaluate(() => window.swarmlab.recording())).cluster;
 	for (const { name } of machines) await enterTerminal(page, name);
-	expect(await page.locator('[role=tab][data-machine]').count()).toBe(2);
+	// The step names the first two, and the others are the latest.
+	const tabs = await page.locator('[role=tab][data-machine]').allInnerTexts();
+	expect(tabs.map((name) => name.trim())).toEqual(['mgr1', 'mgr2', 'wrk2', 'wrk3']);
 });

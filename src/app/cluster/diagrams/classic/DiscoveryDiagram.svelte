@@ -3,6 +3,7 @@
 	they may expire, and managers read them from there.
 -->
 <script lang="ts">
+	import { onMount } from 'svelte';
 	import { fromAction } from 'svelte/attachments';
 	import type { DiscoveryViewModel } from '../../../../core/view/classic/discovery.ts';
 	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
@@ -28,7 +29,10 @@
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(discoveryText(view, language).sentence);
 	const motion = new MotionState();
-	let moves = $derived(motion.canAnimate(speed));
+	/** What's already there when the diagram opens isn't animated, so that a saved picture has all of it. */
+	let isOpen = $state(false);
+	onMount(() => void (isOpen = true));
+	let moves = $derived(isOpen && motion.canAnimate(speed));
 	// svelte-ignore state_referenced_locally
 	const space = availableSpace(size, 1040, 400);
 	const enlarge = enlarger();

@@ -3,6 +3,7 @@
 	that ends at the filter that rejected it, or at the host with its containers. Recent decisions are listed beside the drawing.
 -->
 <script lang="ts">
+	import { onMount } from 'svelte';
 	import type { ScheduleViewModel } from '../../../../core/view/classic/schedule.ts';
 	import { premisesText, scheduleText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
@@ -39,7 +40,10 @@
 	let all = $derived(CLUSTER_TEXTS[language].classic);
 	let texts = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
-	let moves = $derived(motion.canAnimate(speed));
+	/** What's already there when the diagram opens isn't animated, so that a saved picture has all of it. */
+	let isOpen = $state(false);
+	onMount(() => void (isOpen = true));
+	let moves = $derived(isOpen && motion.canAnimate(speed));
 	let sentence = $derived(scheduleText(view, language).sentence);
 	let decision = $derived(view.decision);
 	/** Width of the list of decisions, or 0 if the list isn't shown beside the drawing. */
