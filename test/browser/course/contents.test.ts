@@ -103,10 +103,12 @@ describe('the contents', () => {
 
 it("another lesson starts at its top with its own terminals, and without the last one's hints", async () => {
 	// Both lessons have a step called "info", so the page can't detect the switch by the step's ID alone.
-	const page = await site.open('#/lesson/pi-swarm-mode/info', { viewport: { width: 1200, height: 520 } });
+	const page = await site.open('#/lesson/pi-swarm-mode/info', { viewport: { width: 1200, height: 640 } });
 	const text = page.locator('#lesson .scroll');
 	await showHint(page);
 	await expect.poll(() => page.locator('.ladder').textContent()).toContain('Hint 1');
+	await page.keyboard.press('Alt+h');
+	await expect.poll(() => page.locator('.ladder').textContent()).toContain('Hint 2');
 	expect(await text.evaluate((element) => ((element.scrollTop = 80), element.scrollTop))).toBeGreaterThan(0);
 
 	await page.evaluate(() => (location.hash = '#/lesson/quick-start-swarm/info'));

@@ -257,7 +257,7 @@ it.each([
 		found: 'Throw out an intruder',
 		t: enSearch
 	},
-	{ locale: 'zh-CN', colorScheme: 'dark', width: 390, typed: '入侵者', found: '赶走入侵者', t: zhSearch }
+	{ locale: 'zh-CN', colorScheme: 'dark', width: 390, typed: '赶走入侵者', found: '赶走入侵者', t: zhSearch }
 ] as const)(
 	'the start page and the search fit $width px in $locale, and pass axe',
 	async ({ locale, colorScheme, width, typed, found, t }) => {

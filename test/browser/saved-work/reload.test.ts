@@ -128,9 +128,9 @@ describe('a sandbox', () => {
 
 describe('a lesson', () => {
 	it('keeps the shell that its steps rely on, after a link to a later step and after a reload', async () => {
-		const page = await site.open('#/lesson/classic-swarm/run');
+		const page = await site.open('#/lesson/classic-swarm/strategy');
 		// Make the window short enough for the step to scroll.
-		await page.setViewportSize({ width: 1440, height: 500 });
+		await page.setViewportSize({ width: 1440, height: 560 });
 		await enterTerminal(page, 'laptop');
 		await shows(page, 'laptop', /export DOCKER_HOST[^]*root@laptop \$$/);
 		await typeLine(page, 'docker info | grep Nodes');
