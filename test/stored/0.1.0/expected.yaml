@@ -11,10 +11,12 @@ progress:
       - access-discovery/more/predict
       - access-discovery/publish/predict
       - access-mesh/away/predict
+      - access-mesh/bridge/predict
       - access-mesh/publish/predict
       - access-mesh/remove/predict
       - classic-swarm-later/move/predict
       - deep-dive-backup/there/predict
+      - deep-dive-build/ports/predict
       - deep-dive-lock/unlock/predict
       - deep-dive-lock/worker/predict
       - deep-dive-logs/daemon/predict
