@@ -13,6 +13,8 @@ export const claims: Claims = (world, compare) => {
 	const failures: { site: string; t: number }[] = [];
 	/** The time at which each displayed countdown ends, by its kind and subject. */
 	const promised = new Map<string, number>();
+	/** Tasks that the restart supervisor created, for example after a drain. They don't end an update's delay. */
+	const replacements = new Set<string>();
 	const happened = (kind: string, subject: string): void => {
 		const at = promised.get(`${kind} ${subject}`);
 		promised.delete(`${kind} ${subject}`);
@@ -26,6 +28,7 @@ export const claims: Claims = (world, compare) => {
 	};
 	sim.trace.listen((event) => {
 		if (event.type === 'visit' && event.failure) failures.push(event);
+		else if (event.type === 'restart') replacements.add(event.replacement);
 		// These events are unpredictable, so they invalidate the countdowns.
 		else if (['fault', 'raft.role', 'service.change', 'net.drop'].includes(event.type)) {
 			if (event.type !== 'net.drop' || event.why === 'loss') promised.clear();
@@ -35,7 +38,7 @@ export const claims: Claims = (world, compare) => {
 		else if (event.type === 'task.state' && event.wasDesired === 'ready' && event.task.desired === 'running') {
 			// A replacement task also waits for its predecessor to stop.
 			if (view.bestStore()?.tasks.get(event.task.replaces)?.state !== 'shutdown') happened('restart', event.task.id);
-		} else if (event.type === 'task.state' && event.was === 'none' && !view.startsAt.has(event.task.id))
+		} else if (event.type === 'task.state' && event.was === 'none' && !replacements.has(event.task.id))
 			happened('delay', event.task.serviceId);
 		else if (event.type === 'store.apply' && event.label === 'updated')
 			for (const change of event.changes)
