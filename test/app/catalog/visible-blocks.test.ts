@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { checksOf, predictionsOf, type Block, type Step } from '../../../src/core/lesson/lesson-types.ts';
-import { visibleBlocks } from '../../../src/app/catalog/visible-blocks.ts';
+import { isAfterGoals, visibleBlocks } from '../../../src/app/catalog/visible-blocks.ts';
 import { answerKey } from '../../../src/classroom/progress/progress.ts';
 import { guidedLessons } from '../../course/guided.ts';
 import { courseLesson } from '../../course/course.ts';
@@ -30,14 +30,16 @@ it('blocks after a prediction appear once all earlier predictions have been answ
 	expect(held).toBeGreaterThan(0);
 });
 
-it('a step that is done shows everything, but one without goals is never done', () => {
+it('a step that is done shows everything up to a question after its goals, but one without goals is never done', () => {
 	const asking = steps.filter(({ blocks }) => blocks.some(({ type }) => type === 'predict'));
 	const without = asking.filter((step) => checksOf(step).length === 0);
 	console.log(`${asking.length} steps ask something, ${without.length} of them have no goals`);
 	expect(without.length).toBeGreaterThan(0);
 	for (const step of asking) {
 		const open = visibleBlocks(step, {}, true, happened);
+		const late = predictionsOf(step).find((one) => isAfterGoals(step, one));
 		if (without.includes(step)) expect(open, step.id).not.toBe(step.blocks);
+		else if (late) expect(open.at(-1), step.id).toBe(late);
 		else expect(open, step.id).toBe(step.blocks);
 	}
 });

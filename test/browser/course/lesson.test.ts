@@ -45,8 +45,9 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		const alternative = await learner.text('replicas');
 		expect(alternative).toMatch(/pi6 Ready, Leader 192\.168\.178\.24/);
 		expect(alternative).toMatch(/pi1 Ready 192\.168\.178\.19/);
-		// This step expects an error, in the wording of the lesson's Docker version.
-		expect(await learner.answer('pi1', 2)).toMatch(/Error response from daemon: .*not.*manager/i);
+		// This step expects an error, in the wording of the lesson's Docker version. `docker info` has scrolled it away.
+		await learner.command('pi1', 'docker node ls');
+		expect(await learner.answer('pi1')).toMatch(/Error response from daemon: .*not.*manager/i);
 	},
 	async service(learner) {
 		await learner.look('replicas');

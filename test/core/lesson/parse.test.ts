@@ -179,7 +179,7 @@ describe('authoring errors give the file, the line and the allowed values', () =
 		[
 			'a quiz with an unknown key',
 			`${HEAD}## A {#a}\n${fence('quiz', 'ask: x?', 'reveal: 1')}`,
-			'lessons/a-lesson/en.md:11: unknown key `reveal`. Allowed: ask, choices, id, order.'
+			'lessons/a-lesson/en.md:11: unknown key `reveal`. Allowed: ask, choices, id, was, order.'
 		],
 		[
 			'a quiz with the ID of a prediction',
