@@ -129,8 +129,11 @@ async function switchLanguages(learner: PiLearner): Promise<void> {
 		['中文', 'zh-CN', /\p{Script=Han}/u],
 		['EN', 'en', /^[^\p{Script=Han}]+$/u]
 	] as const) {
-		await tabTo(page, page.locator(`header .tools > button[lang=${lang}]`), 'Shift+Tab');
+		// A step that only shows its diagram has the languages in the menu.
+		await learner.toLesson();
+		await tabTo(page, page.locator('header [data-menu]'), 'Shift+Tab');
 		await page.keyboard.press('Enter');
+		await page.getByRole('dialog').getByText(language, { exact: true }).press('Enter');
 		await expect.poll(() => page.locator('html').getAttribute('lang'), { message: language }).toBe(lang);
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toMatch(script);
 		await expect.poll(() => page.locator('.goals li').first().textContent()).toMatch(script);
