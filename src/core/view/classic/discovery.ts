@@ -12,7 +12,7 @@ export interface DiscoveryViewModel {
 	places: DiscoveryBackend[];
 	/** The Docker hosts, and any other machine that has tried to register an address. */
 	hosts: DiscoveryHost[];
-	/** How many of the first backends the hosts' states are about: the newest, and others on the same machine. */
+	/** The number of current backends, which come first in `places`: the newest, and others on its machine. */
 	current: number;
 }
 

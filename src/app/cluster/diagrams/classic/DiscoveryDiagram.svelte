@@ -29,7 +29,7 @@
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(discoveryText(view, language).sentence);
 	const motion = new MotionState();
-	/** What's already there when the diagram opens isn't animated, so that a saved picture has all of it. */
+	/** True once the diagram is mounted. Its first drawing isn't animated, so that a saved picture is complete. */
 	let isOpen = $state(false);
 	onMount(() => void (isOpen = true));
 	let moves = $derived(isOpen && motion.canAnimate(speed));

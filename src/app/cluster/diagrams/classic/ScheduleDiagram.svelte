@@ -40,7 +40,7 @@
 	let all = $derived(CLUSTER_TEXTS[language].classic);
 	let texts = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
-	/** What's already there when the diagram opens isn't animated, so that a saved picture has all of it. */
+	/** True once the diagram is mounted. Its first drawing isn't animated, so that a saved picture is complete. */
 	let isOpen = $state(false);
 	onMount(() => void (isOpen = true));
 	let moves = $derived(isOpen && motion.canAnimate(speed));

@@ -1,6 +1,6 @@
 <!--
-	@component The lesson's progress bar, which opens the list of steps, and the step's place in its article. Jumps that restart the machines, or
-	that play a project's solution, need confirmation.
+	@component The lesson's progress bar, which opens the list of steps, and the step's place in its article.
+	Jumps that restart the machines, or that play a project's solution, need confirmation.
 -->
 <script lang="ts">
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
