@@ -148,9 +148,10 @@ const { steps: STEPS } = parseLesson(
 test.each([
 	['grow', ['scale']],
 	['stop', ['scale']],
-	['look', []]
-])('a vote on the former step %s goes to where its question is now', (step, vote) => {
-	const known = { lessons: ['intro'], figures: new Map(), steps: new Map([['intro', STEPS]]) };
+	['look', []],
+	['end', []]
+])("a vote on the step %s of somebody else's lesson goes to where its question is now", (step, vote) => {
+	const known = { lessons: ['intro'], figures: new Map(), steps: new Map([['intro', STEPS]]), own: [] };
 	const [plan] = parsePlans(FILE.replace('figures: [essay/mesh]', `vote: [${step}]`), 'plans.yaml', known);
 	expect(plan!.days[0]![0]).toMatchObject({ vote });
 });
@@ -173,6 +174,7 @@ test.each([
 	['mesh', 'mash', 10, 'Did you mean `essay/mesh`?'],
 	['essay/mesh', '{ figure: essay/mesh, vary: mdoe }', 10, 'Did you mean `mode`?'],
 	['figures: [essay/mesh]', 'vote: scael', 10, 'Did you mean `scale`?'],
+	['figures: [essay/mesh]', 'vote: end', 10, "there's no step with a question called `end`"],
 	['figures: [essay/mesh]', 'review: [scale, scael]', 10, 'Did you mean `scale`?'],
 	['figures: [essay/mesh]', 'sandbox: Play', 10, 'not for a lesson'],
 	['essay/mesh', '{ figure: essay/mesh, optional: maybe }', 10, 'true or false'],
@@ -186,7 +188,8 @@ test.each([
 		parsePlans(FILE.replace(right, mistake), 'plans.yaml', {
 			lessons: ['intro'],
 			figures: new Map([['essay/mesh', ['mode']]]),
-			steps: new Map([['intro', STEPS]])
+			steps: new Map([['intro', STEPS]]),
+			own: ['intro']
 		});
 	expect(parse).toThrow(`plans.yaml:${line}:`);
 	expect(parse).toThrow(problem);

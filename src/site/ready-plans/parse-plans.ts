@@ -43,6 +43,8 @@ interface Known {
 	figures: ReadonlyMap<string, readonly string[]>;
 	/** The steps of each lesson of the site. */
 	steps: ReadonlyMap<string, readonly Step[]>;
+	/** The lessons in the plans' own folder. The others can change without the plans' author. */
+	own: readonly string[];
 }
 
 const MINUTES_PER_DAY = 24 * 60;
@@ -85,7 +87,7 @@ export function parsePlans(text: string, file: string, known: Known): WrittenPla
 	return valuesOf(root.need('plans')).map(readPlan);
 }
 
-function readActivity(field: YamlNode, { lessons, figures, steps }: Known): Activity {
+function readActivity(field: YamlNode, { lessons, figures, steps, own }: Known): Activity {
 	field.map(['title', 'vote', 'review', 'sandbox', 'figures', 'discuss', 'stuck']);
 	const id = field.name;
 	if (!field.has('title') && !lessons.includes(id))
@@ -109,19 +111,22 @@ function readActivity(field: YamlNode, { lessons, figures, steps }: Known): Acti
 		if (!field.has(key)) continue;
 		const named = field.need(key);
 		const polls = Array.isArray(named.value) ? named.list() : [named];
-		activity[key] = [...new Set(polls.flatMap((poll) => readPoll(poll, steps.get(id) ?? [])))];
+		activity[key] = [...new Set(polls.flatMap((poll) => readPoll(poll, steps.get(id) ?? [], own.includes(id))))];
 	}
 	return activity;
 }
 
-/** Returns the step that has a poll's question today. A former step that has lost its question has no poll anymore. */
-function readPoll(poll: YamlNode, steps: readonly Step[]): string | [] {
+/**
+ * Returns the step that has a poll's question today. A step that has lost its question has no poll anymore. In the
+ * author's own lesson, a vote on a present step without a question is a mistake.
+ */
+function readPoll(poll: YamlNode, steps: readonly Step[], isOwn: boolean): string | [] {
 	const name = String(poll.value);
 	const asking = steps.filter((step) => questionsIn(step).length > 0).map(({ id }) => id);
 	if (asking.includes(name)) return name;
 	const heir =
 		steps.find(({ movedAnswers = {} }) => Object.keys(movedAnswers).some((key) => key.startsWith(`${name}/`))) ??
-		steps.find(({ was }) => was.includes(name));
+		steps.find(({ id, was }) => was.includes(name) || (id === name && !isOwn));
 	if (!heir) return readReference(poll, asking, 'step with a question called');
 	return asking.includes(heir.id) ? heir.id : [];
 }

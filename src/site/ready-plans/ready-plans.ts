@@ -38,10 +38,10 @@ export function readyPlans(
 		figures: new Map([...figures].map(([name, figure]) => [name, valueControls(figure).map((control) => control.name)]))
 	};
 	// A folder's votes were written for its own lessons, so they don't apply to a lesson that another folder has replaced.
-	const stepsFor = (folder: string): Map<string, Step[]> => {
-		const isReplaced = (id: string): boolean =>
-			existsSync(join(folder, id)) && !files.some(({ path }) => dirname(path) === join(folder, id));
-		return new Map(lessons.filter(({ id }) => !isReplaced(id)).map(({ id, steps }) => [id, steps]));
+	const lessonsFor = (folder: string): { steps: Map<string, Step[]>; own: string[] } => {
+		const own = [...titles.keys()].filter((id) => files.some(({ path }) => dirname(path) === join(folder, id)));
+		const isReplaced = (id: string): boolean => existsSync(join(folder, id)) && !own.includes(id);
+		return { steps: new Map(lessons.filter(({ id }) => !isReplaced(id)).map(({ id, steps }) => [id, steps])), own };
 	};
 	const planFigure = ({ name, ask, vary, isOptional }: WrittenFigure): PlanFigure => {
 		const figure = figures.get(name)!;
@@ -79,7 +79,7 @@ export function readyPlans(
 	};
 	return [...new Set(files.map(({ path }) => dirname(dirname(path))))]
 		.flatMap((folder) => fileIn(folder, 'class-plans.yaml') ?? [])
-		.flatMap((path) => parsePlans(readText(path), shownPath(path), { ...known, steps: stepsFor(dirname(path)) }))
+		.flatMap((path) => parsePlans(readText(path), shownPath(path), { ...known, ...lessonsFor(dirname(path)) }))
 		.map(({ id, title, summary, objectives, days, homework }) => ({
 			id,
 			title: inLanguage(title, language),
