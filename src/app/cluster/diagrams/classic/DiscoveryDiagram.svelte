@@ -3,7 +3,6 @@
 	they may expire, and managers read them from there.
 -->
 <script lang="ts">
-	import { onMount } from 'svelte';
 	import { fromAction } from 'svelte/attachments';
 	import type { DiscoveryViewModel } from '../../../../core/view/classic/discovery.ts';
 	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
@@ -29,10 +28,7 @@
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(discoveryText(view, language).sentence);
 	const motion = new MotionState();
-	/** True once the diagram is mounted. Its first drawing isn't animated, so that a saved picture is complete. */
-	let isOpen = $state(false);
-	onMount(() => void (isOpen = true));
-	let moves = $derived(isOpen && motion.canAnimate(speed));
+	let moves = $derived(motion.moves(speed));
 	// svelte-ignore state_referenced_locally
 	const space = availableSpace(size, 1040, 400);
 	const enlarge = enlarger();

@@ -3,7 +3,6 @@
 	that ends at the filter that rejected it, or at the host with its containers. Recent decisions are listed beside the drawing.
 -->
 <script lang="ts">
-	import { onMount } from 'svelte';
 	import type { ScheduleViewModel } from '../../../../core/view/classic/schedule.ts';
 	import { premisesText, scheduleText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
@@ -40,10 +39,7 @@
 	let all = $derived(CLUSTER_TEXTS[language].classic);
 	let texts = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
-	/** True once the diagram is mounted. Its first drawing isn't animated, so that a saved picture is complete. */
-	let isOpen = $state(false);
-	onMount(() => void (isOpen = true));
-	let moves = $derived(isOpen && motion.canAnimate(speed));
+	let moves = $derived(motion.moves(speed));
 	let sentence = $derived(scheduleText(view, language).sentence);
 	let decision = $derived(view.decision);
 	/** Width of the list of decisions, or 0 if the list isn't shown beside the drawing. */

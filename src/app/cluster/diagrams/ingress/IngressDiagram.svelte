@@ -48,7 +48,7 @@
 	let made = $derived(clock.share < 1 ? clock.travel?.made : undefined);
 	let shown = $derived(still && made !== undefined ? beforeArrival(still) : still);
 	let texts = $derived(CLUSTER_TEXTS[language]);
-	let moves = $derived(space.moves(speed));
+	let moves = $derived(space.motion.moves(speed));
 	/** The strip above a phone's lesson has no room for the drop-down. The enlarged diagram has it. */
 	let hasChoice = $derived(
 		onshow !== undefined && !still && view.last.length + view.ports.length > 1 && !isStrip(size, space.available.height)

@@ -62,7 +62,7 @@
 	let t = $derived(texts.raft);
 	let moment = $derived(still?.moments[still.index]);
 	let beat = $derived(live?.beat);
-	let moves = $derived(space.moves(speed));
+	let moves = $derived(space.motion.moves(speed));
 	let textNow = $derived(moment ? moment.at.t : playing ? Math.max(view.now, coarseTime(now, speed)) : now);
 	/** The bars move ten times a second, which is less than a pixel at a time. */
 	let grain = $derived(100 * Math.max(speed, 0.1));

@@ -154,7 +154,7 @@
 	let moves = $state(false);
 	$effect.pre(() => {
 		isFew = tasks.current.size <= MAX_ANIMATED;
-		moves = isFew && space.moves(speed);
+		moves = isFew && space.motion.moves(speed);
 	});
 
 	/** Returns a task's way from its service in the panel along its machine's wire, if it has just been assigned. */

@@ -1,5 +1,4 @@
 import { max } from 'd3';
-import { onMount } from 'svelte';
 import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import { MotionState } from '../frame/motion-state.svelte.ts';
@@ -21,7 +20,6 @@ export class RowSpace {
 	readonly available: AvailableSpace;
 	readonly motion = new MotionState();
 	readonly play = usePlay();
-	private isMounted = $state(false);
 
 	/** @param clusters returns all frames of a story, or only the present */
 	constructor(
@@ -29,7 +27,6 @@ export class RowSpace {
 		private readonly clusters: () => readonly ReplicasViewModel[]
 	) {
 		this.available = availableSpace(size, DEFAULTS[size].width, DEFAULTS[size].height);
-		onMount(() => void (this.isMounted = true));
 	}
 
 	private readonly sites = $derived.by(() => max(this.clusters(), ({ visitors }) => visitors.length) ?? 0);
@@ -52,9 +49,4 @@ export class RowSpace {
 			aside: this.hasMargin ? marginWidth(width / zoom) : 0
 		};
 	});
-
-	/** Returns true if changes should be animated. Nothing moves while a view appears. */
-	moves(speed: number): boolean {
-		return this.isMounted && this.motion.canAnimate(speed);
-	}
 }
