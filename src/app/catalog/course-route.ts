@@ -51,8 +51,8 @@ const seriesOf = (entry: CourseEntry): string =>
 
 /**
  * Returns the lesson to take next. Lessons build on the earlier ones of their chapter, so the search starts at the
- * beginning of the learner's chapter. Required lessons from earlier chapters come next, and then the
- * optional ones, beginning with the one that the course recommends after its core.
+ * beginning of the learner's chapter. An article's reader first goes on to its end. Required lessons from earlier
+ * chapters come next, and then the optional ones, beginning with the one that the course recommends after its core.
  * @param current the ID of the lesson or incident that has just ended, if any
  */
 export function nextLesson(
@@ -84,7 +84,11 @@ export function nextLesson(
 	const followsSeries = followsArticle || !isRequired(latest);
 	const recommended = route.findIndex(({ followsCore }) => followsCore);
 	const afterCore = recommended < 0 ? [] : [...route.slice(recommended), ...route.slice(0, recommended)];
+	const restOfArticle = route
+		.slice(route.indexOf(latest))
+		.filter(({ chapter }) => followsSeries && chapter?.source !== undefined && chapter.id === latest.chapter?.id);
 	return [
+		...restOfArticle,
 		...ahead.filter((entry) => followsSeries && seriesOf(entry) === seriesOf(latest)),
 		...[...ahead, ...before].filter(isRequired),
 		...ahead.filter((entry) => latest.isElective && !isInOptionalStage(entry)),

@@ -124,8 +124,20 @@ test.each(COURSE.course.chapters.slice(1).filter(({ source }) => source))(
 	}
 );
 
+test('Next goes forward in an article, before it returns to the lessons that were left out', () => {
+	expect(next('deep-dive-logs')).toBe('deep-dive-backup');
+	expect(next('deep-dive-lock', 'deep-dive-managers')).toBe('deep-dive-services');
+	expect(next('deep-dive-managers', 'incident-half-moved')).toBe('deep-dive-lock');
+	expect(next(...CORE, 'access-discovery')).toBe('access-updates');
+	expect(walk('quick-start-services').slice(0, 3)).toEqual([
+		'quick-start-names',
+		'quick-start-pitfalls',
+		'quick-start-swarm'
+	]);
+});
+
 test("Next doesn't jump over a chapter's unfinished lessons, also after an incident", () => {
-	expect(next('deep-dive-logs')).toBe('deep-dive-build');
+	expect(next('deep-dive-logs', 'deep-dive-backup')).toBe('deep-dive-build');
 	expect(next('deep-dive-logs', 'deep-dive-build')).toBe('deep-dive-managers');
 	expect(next('deep-dive-logs', 'deep-dive-build', 'incident-missing-worker')).toBe('deep-dive-managers');
 	expect(next('first-swarm', 'ship-data')).toBe('ship-stack');
