@@ -119,6 +119,20 @@ describe('missing prerequisites of a step', () => {
 		expect(obstacleOf(play)?.blame?.input.text).toBe('docker service rm web');
 	});
 
+	it.each([
+		['', 'blocking'],
+		[fence('check', 'goal: T', 'test: "# fault power off mgr3"', "that: nodes.mgr2.role == 'worker'"), undefined]
+	])('only include a wrong demotion if no test judges it (%#)', (tested, kind) => {
+		const that = "swarm.managers == 2 && nodes.mgr2.role == 'worker' && nodes.mgr3.role == 'manager'";
+		const choice = lessonOf(`${step('choose', ['docker node demote mgr2'], that)}\n\n${tested}`);
+		const play = TerminalPlay.at(choice, 0);
+		play.type([{ type: 'command', node: 'mgr1', text: 'docker node demote mgr3; sleep 20' }]);
+		const solution = new LessonPlay(choice);
+		const ownRuns = playNow(runSolutions(solution.runner, solution.machines));
+		const forecast: Forecast = { isInVain: false, runs: () => ownRuns, verdictOf: () => ({ is: 'unproven' }) };
+		expect(obstacleIn(choice, play, forecast)?.kind).toBe(kind);
+	});
+
 	it("are all that's reported in a challenge", () => {
 		const challenge = { ...lesson, steps: lesson.steps.map((one) => ({ ...one, challenge: true })) };
 		const [removed, unplaced] = ['docker service rm web', `${UNPLACEABLE}; sleep 20`].map(

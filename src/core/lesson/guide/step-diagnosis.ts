@@ -132,7 +132,11 @@ export class StepDiagnosis {
 	}
 
 	private tryBlocking(): WayOut | undefined {
-		return this.tryDamage(this.unintended().filter(this.isRelevant).filter(this.isInSubject), { mayRestart: true });
+		const suspects = this.unintended().filter(this.isRelevant).filter(this.isInSubject);
+		return this.tryDamage(
+			suspects.filter((one) => !this.isLeftToGoals(one)),
+			{ mayRestart: true }
+		);
 	}
 
 	/** Finds older or less obvious damage, once the learner has nothing left to try. It takes a trial's proof. */
@@ -140,7 +144,9 @@ export class StepDiagnosis {
 		if (!this.isHalted()) return undefined;
 		const hasTried = this.state.testRound !== undefined || this.repeats > 0 || this.progress().isAttempted;
 		if (!this.isToldToWait() && !hasTried) return undefined;
-		const suspects = this.damage().filter((one) => isSuspect(one, this.runs()![this.index]!) && this.isInSubject(one));
+		const suspects = this.damage().filter(
+			(one) => isSuspect(one, this.runs()![this.index]!) && this.isInSubject(one) && !this.isLeftToGoals(one)
+		);
 		const relevantFirst = [...suspects.filter(this.isRelevant), ...suspects.filter((one) => !this.isRelevant(one))];
 		const wayOut = this.tryDamage(relevantFirst, {});
 		return wayOut?.blame && { kind: wayOut.repair ? 'blocking' : 'suspected', ...wayOut };
@@ -255,6 +261,17 @@ export class StepDiagnosis {
 		if (!isInSettings(damage) || !isAside(subject, rootOf(damage).name)) return true;
 		return this.isRelevant(damage) && !(isSubjectNamed && damage.cause.step < this.index);
 	};
+
+	/**
+	 * Returns true for a demotion in a step that has the learner choose the managers, and tests their choice. The goals'
+	 * notes and the test's report explain a wrong choice, whereas a repair would only take it back.
+	 */
+	private isLeftToGoals(damage: Damage): boolean {
+		const { lesson, index } = this;
+		const { cause } = damage;
+		if (rootOf(damage).kind !== 'demoted' || cause.step !== index) return false;
+		return checksOf(lesson.steps[index]!).some(({ test }) => test) && resemblesSolution(lesson, cause);
+	}
 
 	/** Has some damage tried. Reports the guilty one, or the first if the trial proves nothing. */
 	private tryDamage(damages: Damage[], options: TrialOptions): WayOut | undefined {
