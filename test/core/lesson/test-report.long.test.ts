@@ -49,6 +49,12 @@ const textOf = (report: TestReport, language: Language = 'en', note = ''): strin
 	htmlToText(reportHtml(report, note, textsIn(language)));
 
 describe('a failed test', () => {
+	it("doesn't say that there's no leader if it's only the wrong one", () => {
+		expect(
+			reportOf("swarm.leader in ['wrk1', 'wrk2']", '# fault partition mgr1 wrk1 | wrk2', '# wait 1s').state
+		).toBeUndefined();
+	});
+
 	it('lists its deeds with their times, and stops its summary at the failure', () => {
 		const report = reportOf(
 			"!test.output.contains('oops')",

@@ -79,6 +79,23 @@ describe('the list of trials', () => {
 		expect(list.trials.map(({ diagram }) => diagram)).toEqual(['raft', 'raft']);
 	});
 
+	it.each([
+		[['# fault stop wrk1'], 'Docker stops on wrk1:'],
+		[['mgr1$ docker kill {{container web}}'], 'Running tasks are killed:'],
+		[
+			[
+				'mgr1$ docker swarm update --autolock',
+				'# wait 3s',
+				'mgr1$ service docker restart',
+				'mgr1$ echo {{unlock-key}} | docker swarm unlock'
+			],
+			'Docker restarts on mgr1 and mgr1 is unlocked:'
+		]
+	])('names what %j does', (actions, said) => {
+		const list = listOf(SMALL, '--constraint node.role==manager', goal('test.code == 0', ...actions, '# wait 20s'));
+		expect(linesOf(list)).toEqual([expect.stringContaining(said)]);
+	});
+
 	it('ends at the failure, and leaves out what the report says', () => {
 		const cuts = [...cut('wrk2', 'mgr1'), ...cut('wrk1', 'mgr1'), ...cut('mgr1', 'wrk1')];
 		const log = new TestLog();

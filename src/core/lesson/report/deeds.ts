@@ -49,6 +49,7 @@ function deedsOfAction({ action, result, leader, programs: ran }: TimedResult): 
 function faultDeed([first = '', second, machine]: readonly string[], leader = 'leader'): Deed {
 	if (first === 'power' && machine)
 		return { kind: second === 'off' ? 'powerOff' : 'powerOn', names: [machine === 'leader' ? leader : machine] };
+	if (first === 'stop' && second) return { kind: 'stopDocker', names: [second === 'leader' ? leader : second] };
 	return { kind: FAULTS[first] ?? FAULTS[`${first} ${second}`] ?? 'fault', names: [] };
 }
 
@@ -71,6 +72,10 @@ function changeBy(program: ProgramFacts): Deed | undefined {
 			const [to] = options['--availability'] ?? [];
 			return to === 'drain' || to === 'active' ? { kind: to === 'drain' ? to : 'activate', names } : undefined;
 		}
+		case 'docker swarm unlock':
+			return { kind: 'unlock', names: [program.machine] };
+		case 'docker kill':
+			return { kind: 'killTasks', names: [] };
 		case 'systemctl':
 		case 'service':
 			if (!args.includes('restart') || !args.includes('docker')) return undefined;
@@ -86,8 +91,9 @@ function changeBy(program: ProgramFacts): Deed | undefined {
 function veiled(deed: Deed): Deed {
 	const { kind, names } = deed;
 	if (['release', 'scale', 'rollBack', 'replace'].includes(kind)) return { kind: 'update', names };
+	if (kind === 'unlock') return { kind: 'command', names };
 	if (kind === 'script') return { kind, names: [] };
-	return kind === 'split' || kind === 'killTasks' ? { kind: 'fault', names: [] } : deed;
+	return ['split', 'killTasks', 'stopDocker'].includes(kind) ? { kind: 'fault', names: [] } : deed;
 }
 
 /** Joins neighbours that only differ in their names, such as the power cuts of three machines at once. */

@@ -75,7 +75,8 @@ function symptomOf(fact: GoalFact, now: Snapshot, isSecret: boolean): EndState |
 		case 'waiting':
 			if (fact.on === 'starting' || fact.on === 'replacing') return running(fact.name);
 			if (fact.on === 'booting') return { kind: 'unready', node: fact.name };
-			return fact.on === 'election' ? { kind: 'leaderless' } : undefined;
+			// A goal that wants another leader also waits for an election, although the swarm has one.
+			return fact.on === 'election' && !now.swarm.quorum ? { kind: 'leaderless' } : undefined;
 		default:
 			return undefined;
 	}

@@ -19,7 +19,7 @@ type Kind = Deed['kind'];
 export const LOOKS: readonly Kind[] = ['request', 'visit', 'command', 'wait'];
 const UNDOES: Partial<Record<Kind, readonly Kind[]>> = {
 	powerOn: ['powerOff'],
-	repair: ['powerOff', 'split', 'fault'],
+	repair: ['powerOff', 'split', 'stopDocker', 'fault'],
 	activate: ['drain'],
 	remove: ['create']
 };
@@ -53,6 +53,7 @@ export function spansOf(deeds: readonly TimedDeed[], from: number, to: number): 
 		if (span && has(UNDOES[deed.kind])) span.undoing ??= deed;
 		else if (span && has(OUTAGES) && !span.undoing && SERVICE_CHANGES.includes(deed.kind)) span.changedAt ??= deed.to;
 		else if (span && last && PREPARATIONS.includes(last.kind) && !span.undoing) span.deeds.push(deed);
+		else if (span && deed.kind === 'unlock') span.deeds.push(deed);
 		else {
 			if (span) span.to = deed.from;
 			spans.push({ deeds: [deed], from: deed.from, to });

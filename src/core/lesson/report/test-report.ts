@@ -6,6 +6,7 @@ import type { Wording } from '../explain/observation.ts';
 export type Deed =
 	| { kind: 'powerOff' | 'powerOn' | 'reboot' | 'drain' | 'activate' | 'restartDocker'; names: string[] }
 	| { kind: 'deploy' | 'removeStack' | 'create' | 'remove' | 'update' | 'replace' | 'rollBack'; names: string[] }
+	| { kind: 'stopDocker' | 'unlock'; names: string[] }
 	| { kind: 'release'; names: string[]; image: string }
 	| { kind: 'scale'; names: string[]; replicas: number }
 	| { kind: 'script'; names: string[] }
