@@ -77,6 +77,7 @@ const SWARM_MODE: readonly Row[] = [
 			"nodes.wrk1.state == 'ready' && services.web.running == 1 && services.web.fewest == 1 && machines.wrk1.containers == 0",
 			"tasks.exists(t, t.node == 'wrk1' && t.state == 'running' && !t.running)",
 			'!machines.wrk1.powered && machines.mgr1.powered',
+			'machines.wrk1.stops == [machines.wrk1.since] && machines.mgr1.stops == [] && before.machines.wrk1.stops == []',
 			'!machines.wrk1.up && machines.wrk1.since > before.time && nodes.wrk1.since < before.time',
 			'services.web.mostDown == 1 && clock >= time && machines.mgr1.node == nodes.mgr1.id',
 			'before.services.web.running == 2 && before.machines.wrk1.up',

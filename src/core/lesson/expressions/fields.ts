@@ -68,6 +68,7 @@ const MACHINE = record<Snapshot['machines'][string]>({
 	powered: _,
 	installed: _,
 	since: _,
+	stops: _,
 	swarm: oneOf('inactive', 'pending', 'active', 'error', 'locked'),
 	node: _,
 	manager: _,

@@ -54,6 +54,8 @@ export class Evidence {
 	private readonly secrets = new Map<string, string>();
 	/** When Docker last started or stopped on each machine, in milliseconds. */
 	private readonly changes = new Map<string, { isUp: boolean; at: number }>();
+	/** The times at which Docker has stopped on each machine, in milliseconds. */
+	private readonly stops = new Map<string, number[]>();
 	/**
 	 * For each step, the ranges of trace sequence numbers during which it was active. `from` is exclusive and `to` is
 	 * inclusive.
@@ -127,8 +129,9 @@ export class Evidence {
 			if (event.type === 'visit') this.visitsTo(event.site)[event.failure ? 'failed' : 'served']++;
 			if (event.type !== 'machine') return;
 			const isNowUp = isUp(event);
-			if (this.changes.get(event.where)?.isUp !== isNowUp)
-				this.changes.set(event.where, { isUp: isNowUp, at: sim.now });
+			const wasUp = this.changes.get(event.where)?.isUp;
+			if (wasUp !== isNowUp) this.changes.set(event.where, { isUp: isNowUp, at: sim.now });
+			if (wasUp && !isNowUp) this.stops.set(event.where, [...(this.stops.get(event.where) ?? []), sim.now]);
 		});
 	}
 
@@ -204,6 +207,11 @@ export class Evidence {
 	/** Returns the virtual time, in seconds, at which Docker last started or stopped on the machine. */
 	since(machine: string): number {
 		return (this.changes.get(machine)?.at ?? 0) / 1000;
+	}
+
+	/** Returns the virtual times, in seconds, at which Docker has stopped on the machine. */
+	stopsOf(machine: string): number[] {
+		return (this.stops.get(machine) ?? []).map((ms) => ms / 1000);
 	}
 
 	/** Returns the contents of the secrets by name, as far as they're known. */

@@ -32,6 +32,8 @@ export interface Snapshot {
 			installed: boolean;
 			/** When Docker last started or stopped on the machine, in virtual seconds. */
 			since: number;
+			/** The times at which Docker has stopped on the machine, for any reason, oldest first. Earlier steps are included. */
+			stops: number[];
 			/** The swarm state shown by `docker info`: 'inactive', 'pending', 'active', 'error' or 'locked'. */
 			swarm: string;
 			/** The machine's node ID, or '' outside a swarm. */
@@ -366,6 +368,7 @@ export const FACT_READERS: {
 					powered: evidence?.isSimulated() === false ? isUp(m) : m.power === 'on',
 					installed: m.daemon !== 'none',
 					since: evidence?.since(m.name) ?? 0,
+					stops: evidence?.stopsOf(m.name) ?? [],
 					swarm: m.swarm,
 					node: m.nodeId,
 					manager: m.manager,

@@ -114,6 +114,7 @@ const isWanted = (want: Want | undefined): boolean => textFor(want) === 'true';
 const MACHINES: Table<
 	Machine,
 	| 'since'
+	| 'stops'
 	| 'node'
 	| 'containers'
 	| 'programs'
