@@ -36,6 +36,7 @@ const CORE = {
 	locale: [],
 	redaction: ['sim', 'formats', 'images', 'programs', 'view'],
 	lesson: ['redaction', 'locale', 'sim', 'formats', 'shell', 'linux', 'world', 'api', 'view', 'era', 'docker'],
+	sandbox: ['sim', 'world', 'view', 'lesson'],
 	grading: ['sim', 'formats', 'world', 'lesson'],
 	cleaning: ['sim', 'formats', 'shell', 'view', 'world', 'redaction', 'lesson', 'grading'],
 	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'redaction', 'lesson']
@@ -70,6 +71,7 @@ const APP = [
 	'class',
 	'essay',
 	'errors',
+	'playground',
 	'page',
 	'embed',
 	'connect'

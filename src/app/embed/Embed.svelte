@@ -17,6 +17,7 @@
 	import { shortcuts } from '../page/frame/shortcuts.ts';
 	import Stopped from '../page/frame/Stopped.svelte';
 	import StorageNotice from '../page/frame/StorageNotice.svelte';
+	import { PUZZLE_PANE } from '../playground/lazy.ts';
 	import { AUTOPLAY } from '../simulation/autoplay/lazy.ts';
 	import { provideApp } from '../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../panes/terminal/lazy.ts';
@@ -49,6 +50,7 @@
 	let t = $derived(EMBED_TEXTS[settings.language]);
 	let { session, lesson, options } = $derived(app);
 	let views = $derived(viewsFor(session, settings.language));
+	let hasText = $derived(lesson !== undefined || session?.puzzle !== undefined);
 	let isDrill = $derived(app.router.route.page === 'drill');
 	let width = $state(innerWidth);
 	let height = $state(innerHeight);
@@ -56,7 +58,7 @@
 
 	let hasChoice = $derived(!isDrill && !lessonNav.watch && parts.length > 1 && shown !== 'both');
 	/** True if a time bar or the narrow layout's explanation line has "Skip the wait" and "Back to now". */
-	let hasTimeButtons = $derived(isNarrow ? shown !== 'terminal' || (hasTimeBar && !lesson) : hasTimeBar);
+	let hasTimeButtons = $derived(isNarrow ? shown !== 'terminal' || (hasTimeBar && !hasText) : hasTimeBar);
 
 	let hasSmallTerminal = $derived(
 		app.range.first === app.range.last && height >= MIN_PUZZLE_HEIGHT && !options.readonly
@@ -64,7 +66,7 @@
 	let column = $state<{ giveWay: () => void }>();
 	function choose(part: Part): void {
 		column?.giveWay();
-		if (!lesson) workspace.area = part;
+		if (!hasText) workspace.area = part;
 		else {
 			// Keep the lesson as the active area, so that its text stays visible if the frame becomes narrow.
 			workspace.showLesson();
@@ -138,7 +140,7 @@
 				aria-label={settings.t.pane.diagram}
 				title={settings.t.pane.diagram}
 				aria-pressed={shown === 'diagram'}
-				onclick={() => (workspace.area = shown !== 'diagram' ? 'diagram' : lesson ? 'lesson' : 'terminal')}
+				onclick={() => (workspace.area = shown !== 'diagram' ? 'diagram' : hasText ? 'lesson' : 'terminal')}
 			>
 				<Icon name="replicas" />
 			</button>
@@ -158,13 +160,14 @@
 			<WithSession {session}>
 				{#snippet children(session)}
 					{#snippet text()}
-						<Lesson {session} frame={{ ...app.range, isWatched: options.readonly, onward }} />
+						{#if lesson}<Lesson {session} frame={{ ...app.range, isWatched: options.readonly, onward }} />
+						{:else if PUZZLE_PANE.current}<PUZZLE_PANE.current.default {session} />{/if}
 					{/snippet}
 					{#if isNarrow}
 						<NarrowLayout
 							{session}
 							{views}
-							lesson={lesson && text}
+							lesson={hasText ? text : undefined}
 							areas={shown === 'terminal' ? [shown] : parts}
 							panels={app.panels}
 							onmachine={app.onmachine}
@@ -177,7 +180,7 @@
 							{/snippet}
 						</NarrowLayout>
 					{:else}
-						{#if lesson}<TextColumn bind:this={column}>{@render text()}</TextColumn>{/if}
+						{#if hasText}<TextColumn bind:this={column}>{@render text()}</TextColumn>{/if}
 						<Cluster {app} {session} {views} {shown} {hasTimeBar} />
 					{/if}
 				{/snippet}

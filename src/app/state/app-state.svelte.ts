@@ -44,7 +44,7 @@ interface AppOverrides {
 export class AppState implements AppContext {
 	readonly settings: Settings;
 	readonly notices = new Notices();
-	readonly workspace: Workspace = new Workspace(() => this.shownStep, new DiagramChoice(() => this.diagramSetting));
+	readonly workspace: Workspace = new Workspace(() => this.shownStep, new DiagramChoice(() => this.diagramSetting), () => !this.mayRewindIncident && (this.session?.isCauseHidden ?? false));
 	readonly router = new Router(new Address(), (route, isCurrent) => this.show(route, isCurrent));
 	readonly course: Course;
 	readonly visit: Visit;
@@ -73,9 +73,8 @@ export class AppState implements AppContext {
 		const cause = isCauseHidden ? undefined : lesson.incident?.causes[0]?.step;
 		const show = lesson.incident ? ['timeline', ...(cause?.show ?? [])] : (step.show ?? []);
 		const key = `${lesson.id}/${step.id}`;
-		// A teacher can rewind a learner's unsolved incident, except in front of the class.
-		if (this.lessonNav.helpRequest && !this.settings.isPresenting) return { key, show: [...show, 'timeline'] };
-		return { key, show, isCauseHidden, isQuiet: !this.settings.touch && !lesson.incident && isPuzzle(step) };
+		if (this.mayRewindIncident) return { key, show: [...show, 'timeline'] };
+		return { key, show, isQuiet: !this.settings.touch && !lesson.incident && isPuzzle(step) };
 	});
 	/** The available diagrams, with those listed by the lesson first. */
 	readonly diagrams = $derived.by<DiagramName[]>(() => {
@@ -152,6 +151,11 @@ export class AppState implements AppContext {
 		if (lessonNav.lesson?.id !== open?.id) return this.setLanguage(language);
 		if (lesson) lessonNav.lesson = lesson;
 		this.settings.setLanguage(language, true);
+	}
+
+	/** True if a teacher is looking at a learner's session, and isn't doing so in front of the class. */
+	private get mayRewindIncident(): boolean {
+		return this.lessonNav.helpRequest !== undefined && !this.settings.isPresenting;
 	}
 
 	/** The indexes of the first and the last step that an embed shows. Undefined on the full page. */

@@ -1,3 +1,4 @@
+import { puzzleIn } from '../../core/world/puzzle.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { readUiState } from '../work/saving/ui-state.ts';
 import { RECORDINGS } from '../work/saving/lazy.ts';
@@ -60,7 +61,7 @@ export class Sandboxes {
 		});
 		this.session = session;
 		saving.sandboxAutosaver = autosaver;
-		workspace.area = 'terminal';
+		workspace.area = puzzleIn(recording.inputs) ? 'lesson' : 'terminal';
 		const desk = savedId === undefined ? {} : readUiState(saving.worlds.uiState(savedId));
 		workspace.diagram.reset(desk.focus);
 		router.go({ page: 'sandbox', world: autosaver.id });

@@ -1,5 +1,6 @@
 import type { Component, Snippet } from 'svelte';
 import type { DiagramName } from '../../core/lesson/lesson-types.ts';
+import type { Question } from '../../core/sandbox/answer.ts';
 import type { Area } from '../work/saving/ui-state.ts';
 import { saveValue, loadValue } from '../storage/storage.ts';
 import type { DiagramChoice } from './diagram-choice.svelte.ts';
@@ -12,8 +13,6 @@ export interface ShownStep {
 	/** Uniquely identifies the lesson and step, independent of the language. */
 	key: string;
 	show: readonly string[];
-	/** True if the timeline and image panels must stay closed, because they would reveal an incident's cause. */
-	isCauseHidden?: boolean;
 	/** True for a puzzle, in which the learner has to find the commands. A phone's layout has few controls anyway. */
 	isQuiet?: boolean;
 }
@@ -40,6 +39,8 @@ export class Workspace {
 	onHint: (() => void) | undefined;
 	/** Opens "Compare with a solution". Undefined where that isn't offered. */
 	onCompare = $state.raw<() => void>();
+	/** Answers a machine's "What if?". Undefined where that isn't offered. */
+	onWhatIf = $state.raw<(question: Question) => void>();
 	/** The handler for the shortcuts that do what Back and Next do, set by the lesson's footer. */
 	onTurn: ((by: 1 | -1) => void) | undefined;
 	/** True in the narrow layout, which shows the diagram beside any other pane. */
@@ -54,10 +55,14 @@ export class Workspace {
 	/** For each panel, the key of the step in which the learner last closed it. */
 	private closedIn = $state<Partial<Record<OptionalPanel, string>>>({});
 
-	/** @param step returns the current step, or undefined outside lessons */
+	/**
+	 * @param step returns the current step, or undefined outside lessons
+	 * @param hidesCause returns `isCauseHidden`
+	 */
 	constructor(
 		readonly step: () => ShownStep | undefined,
-		readonly diagram: DiagramChoice
+		readonly diagram: DiagramChoice,
+		private readonly hidesCause: () => boolean = () => false
 	) {}
 
 	/** The displayed diagram. */
@@ -87,8 +92,9 @@ export class Workspace {
 		return step !== undefined && step.show.includes(extra) && this.closedIn[extra] !== step.key;
 	}
 
+	/** True if the timeline and image panels must stay closed, because they'd reveal an incident's or a puzzle's cause. */
 	get isCauseHidden(): boolean {
-		return this.step()?.isCauseHidden ?? false;
+		return this.hidesCause();
 	}
 
 	/** Opens or closes a panel, and saves the choice. A closed panel reopens when another step requests it. */

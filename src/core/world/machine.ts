@@ -15,6 +15,7 @@ import type { DockerOptions } from '../docker/connection.ts';
 import { composeProgram, dockerProgram } from '../docker/lazy.ts';
 import { MissingProgram } from '../programs/missing.ts';
 import { busyboxPrograms, inetutils, packageManagers, processFinders, shellPrograms } from '../programs/table.ts';
+import { HISTORY_FILE } from '../shell/line-editor/history.ts';
 import { startLoginShell, type ShellState } from '../shell/shell.ts';
 import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal/terminal-size.ts';
 import { Tty } from '../shell/terminal/tty.ts';
@@ -26,7 +27,7 @@ import type { Host } from '../sim/net/host.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
-import { sleep } from '../sim/process.ts';
+import { sleep, type Proc } from '../sim/process.ts';
 import type { Program } from '../sim/sys.ts';
 import { DiskFiles } from '../swarm/disk-files.ts';
 import { createSwarmDisk } from '../swarm/disk.ts';
@@ -117,6 +118,7 @@ export class Machine implements LinuxMachine {
 	tty!: Tty;
 	/** State of the terminal's login shell, or undefined until the shell has started. */
 	shell: ShellState | undefined;
+	private login!: Proc;
 	private docker!: DockerOptions;
 	private scope!: Scope;
 	private power: 'on' | 'off' = 'on';
@@ -439,7 +441,7 @@ export class Machine implements LinuxMachine {
 		this.host.silencedBy = this.sim.trace.cause;
 		this.scope.end();
 		this.isStopping = false;
-		this.options.onOutput(`${LEAVE_SCREEN}\r\n\x1b[0m[${this.hostname}: no power]\r\n`);
+		this.showPowerCut();
 		this.traceState();
 	}
 
@@ -562,12 +564,30 @@ export class Machine implements LinuxMachine {
 		});
 		bootFirewall(this);
 		listenForSsh(this, this.host, scope);
-		this.tty = new Tty(scope, this.size, this.options.onOutput);
-		startLoginShell({ machine: this, scope, tty: this.tty, onShell: (shell) => (this.shell = shell) });
+		this.logIn();
 		this.nfs.boot();
 		this.systemd.boot(this.bootCount === 1);
 		for (const service of this.services) service.listen(this.host, scope);
 		if (this.unit.pid === 0) this.traceState();
+	}
+
+	private logIn(): void {
+		const { scope } = this;
+		this.tty = new Tty(scope, this.size, this.options.onOutput);
+		this.login = startLoginShell({ machine: this, scope, tty: this.tty, onShell: (shell) => (this.shell = shell) });
+	}
+
+	/** Hangs up the terminal, and opens one for somebody else, without the commands that have been typed so far. */
+	handOver(): void {
+		if (this.files.exists(HISTORY_FILE)) this.files.unlink(HISTORY_FILE);
+		if (!this.isOn) return this.showPowerCut();
+		this.tty.onOutput = () => {};
+		for (const group of new Set([this.tty.foreground, this.login.group])) group?.kill('SIGHUP');
+		this.logIn();
+	}
+
+	private showPowerCut(): void {
+		this.options.onOutput(`${LEAVE_SCREEN}\r\n\x1b[0m[${this.hostname}: no power]\r\n`);
 	}
 
 	private traceState(): void {

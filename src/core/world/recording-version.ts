@@ -12,14 +12,17 @@ export const FILES_VERSION = 3;
 export const POST_VERSION = 4;
 /** Format version that adds the browser's kept connections. */
 export const CONNECTIONS_VERSION = 5;
-/** Format version that adds the time that stand-ins take to start. It's the newest. */
+/** Format version that adds the time that stand-ins take to start. */
 export const START_TIME_VERSION = 6;
+/** Format version that adds puzzles. It's the newest. */
+export const PUZZLE_VERSION = 7;
 
 /**
  * Returns the oldest format version that can represent a recording, so that older Swarmlab versions can open it if
  * possible.
  */
 export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inputs'>): Recording['version'] {
+	if (inputs.some(({ type }) => type === 'puzzle')) return PUZZLE_VERSION;
 	if (cluster.standInStartMs !== undefined) return START_TIME_VERSION;
 	if (inputs.some((input) => input.type === 'browse' && input.connection)) return CONNECTIONS_VERSION;
 	if (cluster.standInRegistries ?? cluster.machines.some(({ added }) => added)) return POST_VERSION;

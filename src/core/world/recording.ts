@@ -11,11 +11,12 @@ import {
 } from './cluster-shape.ts';
 import type { Outcome } from './outcome.ts';
 import type { PageRequest } from './outside/page.ts';
+import { MAX_PUZZLE_GOALS, MAX_SYMPTOM_LENGTH, type Puzzle, type PuzzleGoal } from './puzzle.ts';
 import {
-	BRANCHED_VERSION,
 	CONNECTIONS_VERSION,
 	FILES_VERSION,
 	POST_VERSION,
+	PUZZLE_VERSION,
 	RECORDING_VERSION,
 	START_TIME_VERSION,
 	versionOf
@@ -32,7 +33,8 @@ export interface Recording {
 		| typeof FILES_VERSION
 		| typeof POST_VERSION
 		| typeof CONNECTIONS_VERSION
-		| typeof START_TIME_VERSION;
+		| typeof START_TIME_VERSION
+		| typeof PUZZLE_VERSION;
 	/** The Swarmlab version that saved the recording. Missing in recordings from 0.1.0. */
 	madeBy?: string;
 	/**
@@ -85,7 +87,8 @@ export type InputAction =
 	/** Saves a file as a change to its previously saved text. See file-inputs.ts. */
 	| { type: 'edit'; machine: string; path: string; at: number; remove: number; insert: string }
 	/** Navigates to a lesson step. */
-	| { type: 'step'; step: string };
+	| { type: 'step'; step: string }
+	| Puzzle;
 
 export const DAY_MS = 86_400_000;
 /**
@@ -95,6 +98,7 @@ export const DAY_MS = 86_400_000;
 export const MAX_RECORDING_MS = 60 * DAY_MS;
 /** Maximum number of terminal columns or rows. The kernel stores each in 16 bits. */
 const MAX_TERMINAL_SIZE = 65_535;
+const MAX_PORT = 65_535;
 
 /** Thrown if a file isn't a valid recording or has an unsupported version. */
 export class RecordingError extends Error {
@@ -117,12 +121,9 @@ export function readRecording(text: string): Recording {
 	if (value === undefined) throw new RecordingError('not json', text.trim().slice(0, 40));
 	const record = object(value, 'file');
 	if (!('version' in record) || !('inputs' in record)) throw new RecordingError('not a recording', 'version, inputs');
-	if (
-		![RECORDING_VERSION, BRANCHED_VERSION, FILES_VERSION, POST_VERSION, CONNECTIONS_VERSION, START_TIME_VERSION].some(
-			(version) => version === record['version']
-		)
-	)
-		throw new RecordingError('other version', String(record['version']));
+	const { version } = record;
+	if (typeof version !== 'number' || !Number.isInteger(version) || version < RECORDING_VERSION || version > PUZZLE_VERSION)
+		throw new RecordingError('other version', String(version));
 	const cluster = object(record['cluster'], 'cluster');
 	const era = eraId(record['era'], 'era');
 	const client = record['client'] === undefined ? {} : { client: eraId(record['client'], 'client') };
@@ -211,6 +212,8 @@ export function readRecording(text: string): Recording {
 				};
 			case 'step':
 				return { t, type: 'step', step: string(input['step'], `${at}.step`) };
+			case 'puzzle':
+				return { t, ...readPuzzle(input, at, t) };
 			default:
 				throw new RecordingError('broken', `${at}.type: ${String(input['type'])}`);
 		}
@@ -275,6 +278,38 @@ function connectionOf(connection: unknown, at: string): Pick<PageRequest, 'conne
 	if (connection === 'kept' || connection === 'new') return { connection };
 	if (connection !== undefined) throw new RecordingError('broken', at);
 	return {};
+}
+
+/** @param t the virtual time at which the puzzle begins */
+function readPuzzle(input: Record<string, unknown>, at: string, t: number): Puzzle {
+	const goals = list(input['goals'], `${at}.goals`);
+	if (goals.length === 0 || goals.length > MAX_PUZZLE_GOALS) throw new RecordingError('broken', `${at}.goals`);
+	return {
+		type: 'puzzle',
+		symptom: string(input['symptom'], `${at}.symptom`).slice(0, MAX_SYMPTOM_LENGTH),
+		goals: goals.map((goal, i) => readGoal(goal, `${at}.goals[${i}]`, t))
+	};
+}
+
+function readGoal(value: unknown, at: string, t: number): PuzzleGoal {
+	const goal = object(value, at);
+	const { kind } = goal;
+	const workedAt = number(goal['workedAt'], `${at}.workedAt`, t);
+	const text = (field: string): string => string(goal[field], `${at}.${field}`);
+	switch (kind) {
+		case 'data':
+			return { kind, service: text('service'), workedAt };
+		case 'quorum':
+			return { kind, workedAt };
+		case 'port':
+			return { kind, port: number(goal['port'], `${at}.port`, MAX_PORT), service: text('service'), workedAt };
+		case 'replicas':
+			return { kind, service: text('service'), count: number(goal['count'], `${at}.count`), image: text('image'), workedAt };
+		case 'node':
+			return { kind, machine: text('machine'), workedAt };
+		default:
+			throw new RecordingError('broken', `${at}.kind`);
+	}
 }
 
 function readOutcome(value: unknown): Outcome {

@@ -353,6 +353,13 @@ export class World {
 			case 'step':
 				for (const listener of this.stepListeners) listener(input.step);
 				return;
+			case 'puzzle': {
+				for (const machine of this.machines) machine.handOver();
+				// A puzzle begins like a lesson's step, so that the diagrams forget what its history was about.
+				const number = this.view.step.number + 1;
+				this.sim.trace.emit({ type: 'lesson.step', lesson: '', step: 'puzzle', number });
+				return;
+			}
 			default:
 				input satisfies never;
 		}

@@ -26,6 +26,8 @@ export const share = {
 			`Readers on the internet can't reach ${host}. Run "swarmlab site --posts" with your post's file, and use the script that it prints.`,
 		notCopied: "Your browser didn't copy it. Copy it from this field:"
 	},
+	puzzle: 'Share as a puzzle…',
+	puzzleHelp: "Let somebody else repair what you've broken.",
 	note: 'Note (optional)',
 	copy: 'Copy link',
 	about: (size: string, clock: string): string => `${size}, opens at ${clock}`,

@@ -27,6 +27,8 @@ export const share: ShareTexts = {
 			`互联网上的读者访问不到 ${host}。先对文章文件执行“swarmlab site --posts”，再换用它输出的脚本。`,
 		notCopied: '浏览器没有完成复制，可以从这里手动复制：'
 	},
+	puzzle: '作为谜题分享…',
+	puzzleHelp: '把你弄坏的集群交给别人来修。',
 	note: '留言（可选）',
 	copy: '复制链接',
 	about: (size, clock) => `${size}，打开后位于 ${clock}`,

@@ -62,7 +62,7 @@
 	let why = $derived.by(() => {
 		const { timeline } = session.facts.present;
 		const isFree = hasMoments && !session.initial?.lesson && !session.facts.pastView && session.phase === 'live';
-		return isFree && timeline.commands + timeline.faults > 0 ? WHY.current : undefined;
+		return isFree && !session.isCauseHidden && timeline.commands + timeline.faults > 0 ? WHY.current : undefined;
 	});
 	/** Virtual time in whole seconds. It reruns the diagnosis, since some problems only count after a while. */
 	let second = $derived(Math.floor(session.now / 1000));

@@ -19,6 +19,7 @@
 		mainRows,
 		moreRows,
 		otherRows,
+		whatIfRows,
 		type MenuRow,
 		type Page
 	} from './menu-rows.ts';
@@ -36,7 +37,7 @@
 
 	let { session, machine, mark: anchor, task = '', letter = '', onback, onclose }: Props = $props();
 	const app = useApp();
-	const { settings } = app;
+	const { settings, workspace } = app;
 	let t = $derived(settings.t.fault);
 	let own = $derived(CLUSTER_TEXTS[settings.language].breaking);
 	let isOpen = true;
@@ -53,16 +54,24 @@
 	let all = $derived(machineRows(session.facts.cluster, machine, task, own, (word) => t[word]));
 	/** True on the pages where letters choose a fault, whichever of the two lists it. */
 	let hasLetters = $derived(page === 'machine' || page === 'others');
+	let questions = $derived(whatIfRows(session.facts.cluster, machine, own));
+	/** The item that opens "What if?", where that's offered. */
+	let whatIf = $derived<MenuRow[]>(
+		workspace.onWhatIf && questions.breaks.length > 0
+			? [{ key: 'W', icon: 'question', text: own.whatIf.open, page: 'whatIf' }]
+			: []
+	);
 	let rows = $derived.by(() => {
 		const { cluster } = session.facts;
 		if (page === 'links') return linksRows(cluster, machine, own);
 		if (page === 'more') return moreRows(cluster, machine, own);
+		if (page === 'whatIf') return questions;
 		if (page === 'others') return otherRows(all);
 		return page === 'machine' ? mainRows(all, own) : linkRows(cluster, page, own);
 	});
 	let title = $derived(
 		typeof page === 'string'
-			? { machine: t.title, others: own.others, links: own.linkWith, more: own.more }[page]
+			? { machine: t.title, others: own.others, links: own.linkWith, more: own.more, whatIf: own.whatIf.title(machine) }[page]
 			: own.link(page.a, page.b)
 	);
 	/** The menu item that is focused or hovered. */
@@ -96,7 +105,11 @@
 		if (row.page) open(row.page);
 		else if (row.isSplit) isSplitting = true;
 		else if (row.value) valued = row.value;
-		else if (row.fault !== undefined) {
+		else if (row.mishap) {
+			const question = { machine, mishap: row.mishap };
+			workspace.onWhatIf?.(question);
+			close();
+		} else if (row.fault !== undefined) {
 			const answer = await session.fault(row.fault);
 			error = answer.error ?? '';
 			// Check `isOpen`, because another menu may have replaced this one while the fault was being applied.
@@ -106,7 +119,7 @@
 
 	/** Activates the menu item with the given shortcut key. Returns false if there's no such item. */
 	function press(pressed: string): boolean {
-		const chosen = [...all.repairs, ...all.breaks].find((row) => row.key === pressed);
+		const chosen = [...whatIf, ...all.repairs, ...all.breaks].find((row) => row.key === pressed);
 		if (pressed === 'T') terminal();
 		else if (chosen) void choose(chosen);
 		return pressed === 'T' || chosen !== undefined;
@@ -167,6 +180,7 @@
 			>
 				<Icon name="terminal" /><span>{t.terminal}</span><span class="end"><span class="key">T</span></span>
 			</button>
+			{#each whatIf as row (row.key)}{@render item(row)}{/each}
 		{/if}
 		{#if rows.repairs.length > 0}
 			<p class="group">{t.mend}</p>
@@ -182,7 +196,7 @@
 				>
 					$
 				</span>
-				<code>fault {shown.fault ?? `${shown.value?.prefix} …`}</code><span class="key end">↵</span>{:else}<code>
+				<code>fault {shown.fault ?? `${shown.value?.prefix} …`}</code><span class="key end">↵</span>{:else if page === 'whatIf'}{own.whatIf.onCopy}{:else}<code>
 					{page === 'machine' || typeof page === 'string' ? machine : `${page.a}-${page.b}`}
 				</code>{/if}
 		{/snippet}

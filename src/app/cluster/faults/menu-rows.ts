@@ -1,4 +1,5 @@
 import { activeFaultsOn, type ActiveFault } from '../../../core/view/diagnosis/active-faults.ts';
+import type { Question } from '../../../core/sandbox/answer.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
 import { machineActions, type MachineAction } from './machine-actions.ts';
@@ -7,9 +8,9 @@ import type { BreakingTexts } from '../../../languages/en/cluster/breaking.ts';
 
 /**
  * A page of a machine's menu: the main page, the other faults, the list of links, the faults of ports, disk, clock and
- * registry, or the link between machines `a` and `b`.
+ * registry, the questions of "What if?", or the link between machines `a` and `b`.
  */
-export type Page = 'machine' | 'others' | 'links' | 'more' | { a: string; b: string };
+export type Page = 'machine' | 'others' | 'links' | 'more' | 'whatIf' | { a: string; b: string };
 
 export interface MenuRow {
 	/** The shortcut key that activates this item while the menu is open. */
@@ -24,6 +25,8 @@ export interface MenuRow {
 	isSplit?: true;
 	/** If set, this item opens a dialog that asks for the fault's value. */
 	value?: ValueFault;
+	/** If set, this item tries that on a copy. */
+	mishap?: Question['mishap'];
 }
 
 /** The items of a menu page, in two groups: items that repair faults, and items that inject them. */
@@ -110,6 +113,18 @@ export function linksRows(cluster: ClusterView, machine: string, t: BreakingText
 			}))
 		]
 	};
+}
+
+/** Returns the questions that make sense for a machine as it is. One without power has none. */
+export function whatIfRows(cluster: ClusterView, machine: string, t: BreakingTexts): MenuRows {
+	const { power, paused, nodeId } = cluster.machine(machine);
+	const isDrainable = (cluster.bestStore()?.nodes.get(nodeId)?.availability ?? 'drain') !== 'drain';
+	const rows: (MenuRow | false)[] = [
+		{ icon: 'power', text: t.whatIf.powerOff, mishap: 'powerOff' },
+		!paused && { icon: 'again', text: t.whatIf.reboot, mishap: 'reboot' },
+		isDrainable && { icon: 'outdent', text: t.whatIf.drain, mishap: 'drain' }
+	];
+	return { repairs: [], breaks: power === 'off' ? [] : rows.filter((row) => row !== false) };
 }
 
 const LOSSES_OF = ['raft', 'call'] as const;

@@ -14,7 +14,7 @@
 	let t = $derived(settings.t.diagram);
 	let names = $derived(diagramsOf(session.shape));
 	let viewpoints = $derived(session.facts.cluster.managers().length > 1 ? VIEWPOINTS.current : undefined);
-	let extras = $derived((['images', 'log', 'beliefs'] as const).slice(workspace.step()?.isCauseHidden ? 1 : 0));
+	let extras = $derived((['images', 'log', 'beliefs'] as const).slice(workspace.isCauseHidden ? 1 : 0));
 	let isEnlarged = $derived(workspace.enlarged === 'diagram');
 
 	function switchExtra(extra: (typeof extras)[number], on: boolean): void {

@@ -3,7 +3,7 @@
 	the window.
 -->
 <script lang="ts">
-	import { flushSync } from 'svelte';
+	import { flushSync, type Component } from 'svelte';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import { deferredFlag, deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { viewsFor } from '../../cluster/views/lazy.ts';
@@ -14,6 +14,9 @@
 	import { isDesktop } from '../../settings/layout.ts';
 	import { provideApp, type AppState } from '../../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../../panes/terminal/lazy.ts';
+	import { PUZZLE_PANE } from '../../playground/lazy.ts';
+	import WhatIfOffer from '../../playground/what-if/WhatIfOffer.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import WithSession from '../../simulation/session/WithSession.svelte';
 	import Announcements from './Announcements.svelte';
 	import DesktopLayout from './layouts/DesktopLayout.svelte';
@@ -62,6 +65,11 @@
 	let Layout = $derived(desktop ? DesktopLayout : settings.layout === 'sheet' ? SheetLayout : NarrowLayout);
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
+
+	function textOf({ puzzle, errorEntry }: Session): Component<{ session: Session }> | undefined {
+		if (puzzle) return PUZZLE_PANE.current?.default;
+		return errorEntry ? ERROR_EXAMPLE.current?.default : Lesson;
+	}
 
 	// Preload the modules that the learner is likely to need next.
 	$effect(() => {
@@ -133,7 +141,7 @@
 				<WithSession {session}>
 					{#snippet children(session)}
 						{#snippet lesson()}
-							{const Text = $derived(session.errorEntry ? ERROR_EXAMPLE.current?.default : Lesson)}
+							{const Text = $derived(textOf(session))}
 							{#if Text && lessonText.isDue}<Text {session} />{/if}
 						{/snippet}
 						<!--
@@ -141,8 +149,9 @@
 							The ID keeps this one in the accessibility tree.
 						-->
 						<div id="panes" style:display="contents">
-							<Layout {session} lesson={hasLesson || session.errorEntry ? lesson : undefined} views={drawnViews} />
+							<Layout {session} lesson={hasLesson || session.hasOwnText ? lesson : undefined} views={drawnViews} />
 						</div>
+						{#if router.route.page === 'sandbox'}<WhatIfOffer {session} />{/if}
 					{/snippet}
 				</WithSession>
 			{/if}

@@ -83,7 +83,7 @@
 		<button class="row" onclick={() => void saveRecording(app)}><Icon name="save" />{t.save}</button>
 		<p class="values">{t.hasOwnValues}</p>
 	{/if}
-	{#if page === 'sandbox'}
+	{#if page === 'sandbox' && !app.session?.isCauseHidden}
 		<button class="row" onclick={() => void saveDraft()}>
 			<Icon name="lesson" />{t.asLesson}
 		</button>

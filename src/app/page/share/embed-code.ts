@@ -15,9 +15,13 @@ export function embedCode(
 	const managers = shape?.machines.filter(({ role }) => role === 'manager').length ?? 1;
 	const workers = (shape?.machines.length ?? 1) - managers;
 	const what = lesson === undefined ? `cluster="${managers}m${workers}w"` : `lesson="${escapeText(lesson)}"`;
-	const state = link && ` state="${link.replace(/^.*#\/session\//, '')}"`;
-	return tagsFor(page, what + state);
+	return tagsFor(page, link ? `${what} ${stateOf(link)}` : what);
 }
+
+const stateOf = (link: string): string => `state="${link.replace(/^.*#\/session\//, '')}"`;
+
+/** Returns the HTML for the puzzle in a link. It's high enough for the goals and a terminal on a phone. */
+export const puzzleEmbedCode = (page: string, link: string): string => tagsFor(page, `${stateOf(link)} height="660"`);
 
 /** Returns the HTML for one step. It starts by itself, and is high enough for a terminal on a phone. */
 export const stepEmbedCode = (page: string, lesson: string, step: string): string =>

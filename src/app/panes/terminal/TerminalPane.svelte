@@ -114,7 +114,7 @@
 	let hasTerminals = $derived(session.phase === 'live' && !terminals.pane && editor !== 'instead');
 
 	let isSandbox = $derived(router.route.page === 'sandbox' && hasFiles && !isEmbedded);
-	let Suggestions = $derived(isSandbox && hasTerminals ? SUGGESTIONS.current?.default : undefined);
+	let Suggestions = $derived(isSandbox && hasTerminals && !session.puzzle ? SUGGESTIONS.current?.default : undefined);
 
 	let small = $derived(settings.hasTouch ? SMALL_SCREEN.current : undefined);
 	function leadToInput({ target }: MouseEvent): void {

@@ -5,6 +5,7 @@ import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
 import { isFileInput, type FileLocation } from '../../../core/world/file-inputs.ts';
 import type { SaveFailure } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
+import { puzzleIn } from '../../../core/world/puzzle.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { ScreenAppearance } from '../../xterm/screens.ts';
 import { reportActivity, watchActivity } from '../../ui/dom/user-activity.ts';
@@ -13,7 +14,7 @@ import type { Source, SourceListener } from '../worker-client/source.ts';
 import type { WorkerHealth } from '../worker-client/watchdog.ts';
 import type { Call, HashedRecording, PastState, RunResult, Stopped } from '../worker/protocol.ts';
 import type { MachineInfo } from '../../../common/machine-info.ts';
-import { uiStateOf, paneOf, type SessionUiState } from './ui-state.ts';
+import { uiStateOf, paneOf, type PuzzleEnd, type SessionUiState } from './ui-state.ts';
 import { Facts } from './facts.svelte.ts';
 import { OpenFiles } from './files.svelte.ts';
 import { LessonNotes } from './notes.svelte.ts';
@@ -119,16 +120,22 @@ export class Session {
 	errorEntry = $state<string>();
 	/** The cluster's initial configuration. */
 	readonly shape = $derived<ClusterShape | undefined>(this.initial?.recording.cluster);
-	/** True during an incident that the learner has neither fixed nor given up on. */
+	/** The puzzle that somebody has made of this sandbox, if any. */
+	readonly puzzle = $derived(puzzleIn(this.initial?.recording.inputs ?? []));
+	puzzleEnd = $state<PuzzleEnd>();
+	/** True if a sandbox has a text of its own, in the place of a lesson's. */
+	readonly hasOwnText = $derived(this.errorEntry !== undefined || this.puzzle !== undefined);
+	/** True during an incident or a puzzle that the learner has neither fixed nor given up on. */
 	readonly isUnsolved = $derived.by(() => {
+		if (this.puzzle) return !this.puzzleEnd;
 		const { fixed, debrief } = this.facts.presentLesson?.moments ?? {};
 		return this.initial?.lesson?.incident !== undefined && (fixed ?? debrief) === undefined;
 	});
 	/** True while the UI must not reveal an incident's cause. */
 	readonly isCauseHidden = $derived.by(() => this.isUnsolved || Object.values(this.notes.diagnosis).includes('asked'));
-	/** The virtual time at which the learner takes over in an incident, or 0 in other lessons. */
+	/** The virtual time at which the learner takes over in an incident or a puzzle, and otherwise 0. */
 	readonly arrival = $derived(
-		this.initial?.lesson?.incident ? (this.facts.presentLesson?.steps[0]?.enteredAt ?? 0) : 0
+		this.initial?.lesson?.incident ? (this.facts.presentLesson?.steps[0]?.enteredAt ?? 0) : (this.puzzle?.t ?? 0)
 	);
 	/** True once the learner has done anything in this session. */
 	isTouched = false;
@@ -264,6 +271,7 @@ export class Session {
 		reportActivity();
 		const generation = this.reset();
 		this.errorEntry ??= desk?.errorEntry;
+		this.puzzleEnd ??= desk?.puzzleEnd;
 		const isPlaying = desk?.playing ?? options.playing ?? true;
 		const isReplay = (this.isTouched = recording.inputs.length > 0);
 		// A different lesson starts in a terminal and at normal speed, because timing is part of what lessons teach.

@@ -10,6 +10,9 @@ import type { SavedPage } from './web-page.svelte.ts';
 /** The saved state of the extra tabs beside the terminals, by pane name. */
 type SavedPanes = Partial<Record<PaneName, { shown?: boolean }>>;
 
+/** How a puzzle has ended: its fix has held, or the learner has asked what happened. */
+export type PuzzleEnd = 'solved' | 'shown';
+
 /** The UI state of a session. It's saved with the recording, because a replay can't restore it. */
 export interface SessionUiState extends SavedPanes {
 	columns: Columns;
@@ -23,9 +26,10 @@ export interface SessionUiState extends SavedPanes {
 	preview?: Preview;
 	/** If the session demonstrates an error, the ID of that error's entry. */
 	errorEntry?: string | undefined;
+	puzzleEnd?: PuzzleEnd | undefined;
 }
 
-export function uiStateOf({ terminals, web, notes, playback, files, errorEntry }: Session): SessionUiState {
+export function uiStateOf({ terminals, web, notes, playback, files, errorEntry, puzzleEnd }: Session): SessionUiState {
 	const { columns, pane } = terminals;
 	const state: SessionUiState = {
 		columns,
@@ -34,7 +38,8 @@ export function uiStateOf({ terminals, web, notes, playback, files, errorEntry }
 		speed: playback.speed,
 		notes: notes.serialize(),
 		files: files.serialize(),
-		errorEntry
+		errorEntry,
+		puzzleEnd
 	};
 	return pane ? { ...state, [pane]: { ...state[pane], shown: true } } : state;
 }

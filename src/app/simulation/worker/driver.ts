@@ -12,6 +12,7 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { TrialList } from '../../../core/lesson/report/trial.ts';
 import { TEST_MARKS } from '../../../core/lesson/run/test-marks.ts';
 import type { TestFailure } from '../../../core/lesson/run/test-step.ts';
+import type { Question } from '../../../core/sandbox/answer.ts';
 import type { Chip, ChipRequest } from '../../../core/world/chips.ts';
 import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
@@ -29,6 +30,7 @@ import { Pacer } from './pacer.ts';
 import type { Ending, Topic } from '../../../core/view/slow-motion.ts';
 import type { TestFootage, TestRecord } from './test-record.ts';
 import { TimeTravel } from './time-travel.ts';
+import type { FilmedAnswer } from './what-if-copy.ts';
 
 const loadTests = () => withRetry(() => import('./test-copy.ts'));
 
@@ -175,6 +177,15 @@ export class Driver {
 		const future = await lookAheadOnCopy(this.timeTravel.takeCopy(), this.pacer, this.host);
 		this.timeTravel.follow();
 		return future;
+	}
+
+	/** Finds out on a copy what follows if a machine loses power, reboots or is drained. */
+	async whatIf(question: Question): Promise<FilmedAnswer> {
+		const { answerOnCopy } = await withRetry(() => import('./what-if-copy.ts'));
+		await this.pacer.finishMillisecond();
+		const answer = await answerOnCopy(question, this.timeTravel.takeCopy(), this.pacer, this.host);
+		this.timeTravel.follow();
+		return answer;
 	}
 
 	/** Tries on copies whether one of the learner's inputs keeps them from finishing a step. */

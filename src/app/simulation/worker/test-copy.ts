@@ -102,7 +102,7 @@ export async function testCopy<Result>(
 }
 
 /** Runs a standby world up to the present, and then runs `play` on it. */
-function continueOnCopy<Result>(
+export function continueOnCopy<Result>(
 	copy: WorldInstance,
 	play: BackgroundPlay<Result>,
 	pacer: Pacer,

@@ -15,6 +15,14 @@ export interface TestFootage {
 /** Routine events are thinned out in batches of this many virtual ms. */
 const BATCH_MS = 1000;
 
+/** Returns the footage up to the virtual time `end`, with as few routine events as the page gets of its own world. */
+export function thinned({ start, events }: TestFootage, end: number): TestFootage {
+	const batches: SeenEvent[][] = [];
+	for (const event of events) if (event.t <= end) (batches[Math.floor(event.t / BATCH_MS)] ??= []).push(event);
+	const filter = new EventFilter();
+	return { start, events: batches.flatMap((batch) => filter.thin(batch)) };
+}
+
 /** Keeps the last test's log, until the page asks for its list or its film. */
 export class TestRecord {
 	private list: TrialList | undefined;
@@ -39,11 +47,6 @@ export class TestRecord {
 
 	footage(): TestFootage | undefined {
 		const end = this.trials()?.trials.at(-1)?.to ?? 0;
-		if (!this.kept) return undefined;
-		const batches: SeenEvent[][] = [];
-		for (const event of this.kept.events)
-			if (event.t <= end) (batches[Math.floor(event.t / BATCH_MS)] ??= []).push(event);
-		const filter = new EventFilter();
-		return { start: this.kept.start, events: batches.flatMap((batch) => filter.thin(batch)) };
+		return this.kept && thinned(this.kept, end);
 	}
 }

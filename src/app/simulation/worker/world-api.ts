@@ -60,6 +60,8 @@ export interface WorldApi {
 export interface WorldFactory {
 	/** See `StartRequest`. */
 	firstStep?: number;
+	/** The virtual time at which the session's puzzle begins, if it has one. */
+	puzzleAt?: number | undefined;
 	/**
 	 * Creates a world with the recording's inputs scheduled.
 	 * @param recording overrides the session's recording. It must have the same seed and cluster.

@@ -2,6 +2,7 @@ import type * as Explanations from '../../../core/lesson/explain/explain-goal.ts
 import { LostFiles } from '../../../core/lesson/guide/lost-files.ts';
 import { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { Files } from '../../../core/sim/fs/files.ts';
+import { puzzleIn } from '../../../core/world/puzzle.ts';
 import { withRetry } from '../../ui/loading/retry.ts';
 import { createWorld } from './create-world.ts';
 import { loadModule, loadModules, modulesOf } from './lazy.ts';
@@ -40,6 +41,7 @@ export async function loadWorldFactory({
 	if (lesson && rest.every(({ isLoaded }) => isLoaded)) await loadExplanations();
 	return {
 		firstStep: lesson ? firstStep : 0,
+		puzzleAt: puzzleIn(recording.inputs)?.t,
 		world(other = recording) {
 			const world = createWorld(other);
 			if (!rest.every(({ isLoaded }) => isLoaded))

@@ -44,10 +44,14 @@ export class WorldInstance {
 		const { sim } = world;
 		if (hasHistory) this.history = new History(world.view);
 		const terminals = new Map<string, ReturnType<WorldApi['terminal']>>();
-		const { firstStep = 0 } = factory;
+		const { firstStep = 0, puzzleAt } = factory;
+		/** True while a puzzle's history is being replayed. Of its terminals' output, only the `sizes` are kept. */
+		let isBeforePuzzle = puzzleAt !== undefined;
+		const sizes = new Map<string, string>();
 		/** Each terminal's output until the first step that's shown. */
 		let held = firstStep > 0 ? new Map<string, string>() : undefined;
 		const print = (machine: string, text: string): void => {
+			if (isBeforePuzzle) return void sizes.set(machine, lastSizeMark(text) || (sizes.get(machine) ?? ''));
 			if (held) return void held.set(machine, (held.get(machine) ?? '') + text);
 			this.history?.print(machine, sim.now, text);
 			this.listener?.print(machine, text);
@@ -60,7 +64,7 @@ export class WorldInstance {
 		const handleEvent = (event: SeenEvent): void => {
 			if (event.type === 'lesson.step' && event.number > firstStep) release();
 			const isAction = event.type === 'command' || event.type === 'fault';
-			if (isAction && this.lesson?.isInHistory) event = { ...event, isHistory: true };
+			if (isAction && (isBeforePuzzle || this.lesson?.isInHistory)) event = { ...event, isHistory: true };
 			this.history?.add(event);
 			const terminal =
 				event.type === 'command' || event.type === 'command.end' ? terminals.get(event.where) : undefined;
@@ -77,6 +81,10 @@ export class WorldInstance {
 		world.onInput((input) => {
 			// A shared session can stop before that step.
 			if (input.type === 'key' || input.type === 'size') release();
+			if (input.type === 'puzzle' && input.t === puzzleAt) {
+				isBeforePuzzle = false;
+				for (const [machine, mark] of sizes) print(machine, mark);
+			}
 			this.listener?.announce(input);
 		});
 		this.lesson = factory.lesson(world, () => {

@@ -1,9 +1,9 @@
 /**
  * The newest version of the link format. Increase it if older pages would misread a new link. Version 2 added branches,
- * version 3 files, version 4 posts' clusters, version 5 the browser's kept connections, and version 6 the time that
- * stand-ins take to start. Each link uses the lowest version that can represent it (see `fileVersionOf`).
+ * version 3 files, version 4 posts' clusters, version 5 the browser's kept connections, version 6 the time that
+ * stand-ins take to start, and version 7 puzzles. Each link uses the lowest version that can represent it (see `fileVersionOf`).
  */
-export const LINK_VERSION = 6;
+export const LINK_VERSION = 7;
 
 /**
  * The maximum length of a shared link. Browsers accept over 64,000 characters, but Slack limits messages to 4,000, and

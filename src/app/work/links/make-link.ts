@@ -19,6 +19,8 @@ interface LinkOptions {
 	openAt?: SharedMoment | undefined;
 	/** The diagram to display when the link is opened. */
 	diagram?: DiagramName | undefined;
+	/** The machine whose terminal opens, instead of those that the sender has open. */
+	terminal?: string;
 }
 
 /** A session as it goes into a link. */
@@ -58,7 +60,7 @@ export async function agreedLink(
 async function addressOf(
 	session: Session,
 	{ hash, recording, branches: saved }: LinkCopy,
-	{ note = '', openAt, diagram }: LinkOptions = {}
+	{ note = '', openAt, diagram, terminal }: LinkOptions = {}
 ): Promise<string> {
 	const { terminals } = session;
 	const lesson = session.initial?.lesson;
@@ -82,7 +84,7 @@ async function addressOf(
 			// then picks an event itself.
 			...(openAt && { moment: { t: openAt.t, seq: Number.isInteger(openAt.seq) ? openAt.seq : 0 } }),
 			...(diagram && { diagram }),
-			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
+			terminals: terminal ? [terminal] : [...new Set([terminals.shown, ...terminals.columns.machines])]
 		},
 		lesson !== undefined && findStartByChecksum(lessonRecording(lesson), startChecksum(recording)) !== undefined
 	);

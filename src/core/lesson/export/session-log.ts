@@ -269,6 +269,9 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 					log.entries.push({ type: 'step', step: input.step, at: input.t });
 				world.enterStep(input.step);
 				break;
+			case 'puzzle':
+				world.plan(input);
+				break;
 			default:
 				input satisfies never;
 		}

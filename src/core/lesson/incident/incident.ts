@@ -102,10 +102,11 @@ export const milestoneOf = (id: string): Milestone | undefined =>
 	(Object.keys(MILESTONES) as Milestone[]).find((name) => MILESTONES[name] === id);
 
 /**
- * Returns the index of the input at which an incident's setup ends and the learner starts, or -1 if the recording isn't
- * an incident.
+ * Returns the index of the input at which the setup of an incident or a puzzle ends and the learner starts, or -1 if the
+ * recording is neither.
  */
 export function learnerStartIndex(inputs: readonly Input[]): number {
 	const cause = inputs.findIndex((input) => input.type === 'step' && input.step === MILESTONES.cause);
-	return cause < 0 ? -1 : inputs.findIndex((input, i) => i > cause && input.type === 'step');
+	if (cause < 0) return inputs.findLastIndex(({ type }) => type === 'puzzle');
+	return inputs.findIndex((input, i) => i > cause && input.type === 'step');
 }

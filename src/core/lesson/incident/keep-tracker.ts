@@ -82,6 +82,10 @@ export class KeepTracker {
 	}
 }
 
+/** Records one object as it is now. Returns undefined if it's missing. Secrets and configs need a `KeepTracker`. */
+export const recordKept = (kept: KeptObject, world: World, before: Snapshot): Comparison | undefined =>
+	RECORDERS[kept.kind](kept, { world, before, dataOf: () => undefined });
+
 /**
  * Checks that a service or container still runs the same program. Image names aren't compared, because a valid fix may
  * retag or extend the image.

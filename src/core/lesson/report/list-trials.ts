@@ -13,7 +13,7 @@ type Verdict = TestTrial['verdict'];
 export const MAX_TRIALS = 5;
 const MAX_OUTCOMES = 3;
 /** How long a trial is still shown after the last thing that happened in it, in virtual ms. */
-const AFTERMATH_MS = 8000;
+export const AFTERMATH_MS = 8000;
 /** The outcomes that get a place in the list, the most important first. Others are only moments. */
 const RANKS: readonly Outcome['kind'][] = [
 	'leaderless',

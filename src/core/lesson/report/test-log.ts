@@ -14,9 +14,12 @@ export interface TestedGoal {
 	lastSeq: number;
 }
 
+/** A copy of the cluster. Only a lesson's has a runner. */
+type Copy = Pick<LessonRunner, 'sim' | 'view'> & Partial<Pick<LessonRunner, 'lesson'>>;
+
 /** What the tests did on one copy of the cluster. */
 export interface Take {
-	runner: LessonRunner;
+	runner: Copy;
 	/** True in an incident, where details could point at the cause. */
 	isSecret: boolean;
 	/** The cluster before the first of `events`, if the log keeps it. */
@@ -46,12 +49,12 @@ export class TestLog {
 	constructor(private readonly copyView?: (view: ClusterView) => ClusterView) {}
 
 	/** Starts to listen to a copy, unless it's already the current one. */
-	follow(runner: LessonRunner): void {
+	follow(runner: Copy): void {
 		if (this.takes.at(-1)?.runner === runner) return;
 		const { view, sim, lesson } = runner;
 		const leaders = [{ t: -1, seq: 0, machine: view.leader()?.machine }];
 		const events: SeenEvent[] = [];
-		const [start, isSecret] = [this.copyView?.(view), lesson.incident !== undefined];
+		const [start, isSecret] = [this.copyView?.(view), lesson?.incident !== undefined];
 		this.takes.push({ runner, isSecret, start, managers: view.managers(), events, leaders, goals: [] });
 		sim.trace.listen((event) => {
 			events.push(event.type === 'command' || event.type === 'fault' ? { ...event, isHistory: true } : event);

@@ -1,7 +1,7 @@
 import type { Files } from '../../sim/fs/files.ts';
 import { limitMessage, LIMITS } from '../../sim/limits/limits.ts';
 
-const FILE = '/root/.bash_history';
+export const HISTORY_FILE = '/root/.bash_history';
 /** Maximum number of history entries, which is bash's default HISTSIZE. */
 const LINES_MAX = 500;
 
@@ -13,9 +13,9 @@ export class History {
 	readonly lines: string[];
 
 	constructor(private readonly files: Files) {
-		this.lines = files.exists(FILE)
+		this.lines = files.exists(HISTORY_FILE)
 			? files
-					.read(FILE)
+					.read(HISTORY_FILE)
 					.split('\n')
 					.filter((line) => line !== '')
 					.map(unescapeNewlines)
@@ -44,7 +44,7 @@ export class History {
 
 	private save(): void {
 		this.files.mkdir('/root', { parents: true, mode: 0o700 });
-		this.files.write(FILE, this.lines.map((line) => `${escapeNewlines(line)}\n`).join(''), 0o600);
+		this.files.write(HISTORY_FILE, this.lines.map((line) => `${escapeNewlines(line)}\n`).join(''), 0o600);
 	}
 }
 

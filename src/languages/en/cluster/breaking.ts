@@ -33,6 +33,14 @@ export const breaking = {
 			}
 		}
 	},
+	whatIf: {
+		open: 'What if…?',
+		title: (machine: string): string => `What if ${machine}…`,
+		powerOff: 'loses power?',
+		reboot: 'reboots?',
+		drain: 'is drained?',
+		onCopy: "We try it on a copy of your swarm."
+	},
 	others: 'Other faults',
 	split: 'Partition the network…',
 	links: 'Connections: delay, loss…',

@@ -31,6 +31,14 @@ export const breaking: BreakingTexts = {
 			}
 		}
 	},
+	whatIf: {
+		open: '如果……会怎样？',
+		title: (machine) => `如果 ${machine}……`,
+		powerOff: '断电',
+		reboot: '重启',
+		drain: '被排空（drain）',
+		onCopy: '只在克隆的集群上尝试。'
+	},
 	others: '其他故障',
 	split: '制造网络分区…',
 	links: '连接：延迟、丢包…',

@@ -17,7 +17,8 @@ export interface ActionRow {
 	/** The lines that an edit adds and removes. */
 	diff?: string[];
 	code?: number | undefined;
-	/** The virtual time at which a learner's command ended. */
+	/** The virtual times at which a learner's action began, and at which their command ended. */
+	t?: number;
 	endedAt?: number;
 }
 

@@ -1,6 +1,6 @@
 <!-- @component Plays a test's film in the diagram's place, below a bar that marks it as a copy. -->
 <script lang="ts">
-	import { onDestroy } from 'svelte';
+	import { onDestroy, type Snippet } from 'svelte';
 	import type { TestTrial } from '../../../../core/lesson/report/trial.ts';
 	import type { TestingTexts } from '../../../../languages/en/testing.ts';
 	import { providePlay } from '../../../cluster/diagrams/play/play.ts';
@@ -24,9 +24,11 @@
 		report: string;
 		oninspect: (() => void) | undefined;
 		onclose: () => void;
+		/** Stands above the picture. */
+		children?: Snippet;
 	}
 
-	let { player, trials, t, isCauseHidden, isAsked, report, oninspect, onclose }: Props = $props();
+	let { player, trials, t, isCauseHidden, isAsked, report, oninspect, onclose, children }: Props = $props();
 	const settings = useSettings();
 	// The copy has none of the controls and drawn goals of the learner's own diagram.
 	providePlay(undefined);
@@ -72,6 +74,7 @@
 			{@render control('cross', t.close, onclose)}
 		</span>
 	</div>
+	{@render children?.()}
 	<div class="picture">
 		<SceneDiagram
 			{scene}

@@ -2,10 +2,12 @@
 import type { TestTrial } from '../../../../core/lesson/report/trial.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
 import { reviveView } from '../../../../core/view/revive.ts';
+import type { Subject } from '../../../../core/view/subject.ts';
 import { loadFilm } from '../../../cluster/film/load-film.ts';
 import { Player } from '../../../cluster/film/player.svelte.ts';
 import { VIEWPOINTS } from '../../../cluster/views/lazy.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
+import type { TestFootage } from '../../../simulation/worker/test-record.ts';
 import { testFilm, type FilmWords } from './test-film.ts';
 
 export { default as Show } from './Show.svelte';
@@ -18,8 +20,18 @@ export async function playerFor(
 	language: Language
 ): Promise<Player | undefined> {
 	const footage = await session.call('testFootage');
-	if (!footage) return undefined;
-	const film = testFilm(trials, { ...footage, start: reviveView(footage.start) }, session.machines, words);
+	return footage && playerOf(session, { trials, footage }, words, language);
+}
+
+/** Returns a player for what was tried on a copy of a session. */
+export async function playerOf(
+	session: Session,
+	{ trials, footage, subject }: { trials: readonly TestTrial[]; footage: TestFootage; subject?: Subject },
+	words: FilmWords,
+	language: Language
+): Promise<Player> {
+	const cut = testFilm(trials, { ...footage, start: reviveView(footage.start) }, session.machines, words);
+	const film = { ...cut, chapters: cut.chapters.map((chapter) => ({ ...chapter, subject })) };
 	await Promise.all([loadFilm(film, language), session.isCauseHidden && VIEWPOINTS.request()]);
 	return new Player(film);
 }

@@ -110,7 +110,7 @@
 				{#if terminal}{@render terminal()}{:else}<TerminalPane {session} />{/if}
 			</div>
 		{/if}
-		{#if lesson && session.errorEntry}
+		{#if lesson && session.hasOwnText}
 			{#if front === 'lesson'}<div class="text">{@render lesson()}</div>{/if}
 			<div class="foot"><PaneSwitch {session} /></div>
 		{:else if lesson}

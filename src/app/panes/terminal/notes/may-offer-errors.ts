@@ -13,8 +13,9 @@ export function mayOfferErrors(
 ): boolean {
 	// The explanations only cover swarm mode, and aren't included in the page for a real swarm.
 	if (!lessonNav.isSimulated || session.shape?.classic || session.facts.pastView || session.facts.isCopy) return false;
+	if (session.isCauseHidden) return false;
 	if (session !== lessonNav.session || !lessonNav.lesson) return true;
-	if (session.isCauseHidden || course.seedOf(lessonNav.lesson.id) !== undefined) return false;
+	if (course.seedOf(lessonNav.lesson.id) !== undefined) return false;
 	const { step, question } = lessonNav.guide;
 	return !question && predictionsOf(step).every((prediction) => verdictOf(session, step, prediction));
 }

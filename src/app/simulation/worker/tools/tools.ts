@@ -30,6 +30,7 @@ import { unpackRecording } from '../../../../classroom/progress/unpack.ts';
 import { loadAllButDrill, loadModule } from '../lazy.ts';
 
 const cleaning = () => withRetry(() => import('./cleaning.ts'));
+const puzzles = () => withRetry(() => import('./puzzles.ts'));
 const drillPictures = () => withRetry(() => import('../../../../core/drill/output/pictures.ts'));
 
 /**
@@ -85,6 +86,10 @@ const TOOLS = {
 	appPicture: async (run: Run, stackText: string) => (await drillPictures()).appPicture(run, stackText),
 	rolloutPicture: async (run: Run, service: string, stackText: string) =>
 		(await drillPictures()).rolloutPicture(run, service, stackText),
+	/** Lists the goals that a broken sandbox could have as a puzzle. */
+	draftPuzzle: async (recording: Recording) => (await puzzles()).draftPuzzle(recording),
+	/** Returns what's still wrong with each of a puzzle's goals. */
+	checkFix: async (recording: Recording) => (await puzzles()).checkFix(recording),
 	/** Replays a learner's submitted recordings for grading. */
 	continueReplay,
 	/**

@@ -1,0 +1,24 @@
+import { TestLog } from '../../../core/lesson/report/test-log.ts';
+import type { Answer, Question } from '../../../core/sandbox/answer.ts';
+import { whatIf } from '../../../core/sandbox/what-if.ts';
+import type { Host } from './host.ts';
+import type { Pacer } from './pacer.ts';
+import { continueOnCopy } from './test-copy.ts';
+import { thinned, type TestFootage } from './test-record.ts';
+import type { WorldInstance } from './world-instance.ts';
+
+export interface FilmedAnswer extends Answer {
+	footage: TestFootage;
+}
+
+export async function answerOnCopy(
+	question: Question,
+	copy: WorldInstance,
+	pacer: Pacer,
+	host: Host
+): Promise<FilmedAnswer> {
+	const log = new TestLog((view) => structuredClone(view));
+	const answer = await continueOnCopy(copy, (_, machines) => whatIf(question, machines, log), pacer, host);
+	const { start, events } = log.decisive(false)!;
+	return { ...answer, footage: thinned({ start: start!, events }, answer.trial.to) };
+}

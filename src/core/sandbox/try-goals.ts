@@ -1,0 +1,64 @@
+// Tries a puzzle's goals on a copy. The sender's list and the solver's verdict both come from here.
+import { takeSnapshot } from '../lesson/snapshot/snapshot.ts';
+import { STREAMS_MAX } from '../world/outside/visitors-args.ts';
+import { puzzleIn, type PuzzleGoal } from '../world/puzzle.ts';
+import type { Recording } from '../world/recording.ts';
+import { World } from '../world/world.ts';
+import { checkOf, type GoalCheck, type Shortfall } from './goal-check.ts';
+import { Traffic } from './traffic.ts';
+
+export interface WatchedGoal {
+	goal: PuzzleGoal;
+	check: GoalCheck;
+}
+
+/** How long a goal has to stay true, in virtual ms. It's longer than Swarm takes to notice a lost node. */
+export const HOLD_MS = 30_000;
+/** How long a fix has to take effect and hold, in virtual ms. */
+const FIX_MS = 180_000;
+const POLL_MS = 1000;
+
+export const portsOf = (goals: readonly PuzzleGoal[]): number[] =>
+	[...new Set(goals.flatMap((goal) => (goal.kind === 'port' ? goal.port : [])))].slice(0, STREAMS_MAX);
+
+/**
+ * Lets a world run for up to `limitMs`, until all goals have been true for `HOLD_MS` and no update is running.
+ * @returns what's wrong with each goal at the end
+ */
+export function tryGoals(world: World, watched: readonly WatchedGoal[], limitMs: number): (Shortfall | undefined)[] {
+	const { sim, view } = world;
+	const traffic = new Traffic(world);
+	traffic.stop();
+	for (const port of portsOf(watched.map(({ goal }) => goal))) traffic.start(port);
+	const end = sim.now + limitMs;
+	const wrongAt = watched.map(() => sim.now);
+	for (;;) {
+		sim.runUntil(sim.now + POLL_MS);
+		const now = takeSnapshot(view);
+		const shortfalls = watched.map(({ goal, check }, i): Shortfall | undefined => {
+			const isSilent = goal.kind === 'port' && !traffic.isServed(goal.port, 5 * POLL_MS);
+			const shortfall = check(now) ?? (isSilent ? { kind: 'silent' } : undefined);
+			if (shortfall) wrongAt[i] = sim.now;
+			return shortfall ?? (sim.now - wrongAt[i]! < HOLD_MS ? { kind: 'unsteady' } : undefined);
+		});
+		const isUpdating = Object.values(now.services).some(({ update }) => /^(updating|rollback_started)$/.test(update));
+		if (sim.now >= end || (!isUpdating && shortfalls.every((one) => !one))) return shortfalls;
+	}
+}
+
+/** Replays a puzzle with what has been done in it, and returns what's wrong with each of its goals. */
+export function checkFix(recording: Recording): (Shortfall | undefined)[] {
+	const { goals } = puzzleIn(recording.inputs)!;
+	const world = new World(recording);
+	const checks = new Map<PuzzleGoal, GoalCheck>();
+	for (const goal of goals.toSorted((a, b) => a.workedAt - b.workedAt)) {
+		world.sim.runUntil(Math.max(world.sim.now, goal.workedAt));
+		checks.set(goal, checkOf(goal, world, takeSnapshot(world.view)));
+	}
+	world.sim.runUntil(recording.end);
+	return tryGoals(
+		world,
+		goals.map((goal) => ({ goal, check: checks.get(goal)! })),
+		FIX_MS
+	);
+}
