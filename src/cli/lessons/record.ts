@@ -3,7 +3,7 @@ import { recordedLesson } from '../../core/lesson/draft/record.ts';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import {
 	DAY_MS,
-	START_TIME_VERSION,
+	PUZZLE_VERSION,
 	MAX_RECORDING_MS,
 	readRecording,
 	RecordingError,
@@ -50,7 +50,7 @@ function savedRecording(text: string, file: string): Recording {
 		const problems: Record<RecordingError['kind'], string> = {
 			'not json': "isn't valid JSON, so it can't be a recording",
 			'not a recording': 'isn\'t a Swarmlab recording. In the sandbox, "Save recording" creates one',
-			'other version': `is a version ${detail} recording, but this version of Swarmlab only reads versions up to ${START_TIME_VERSION}`,
+			'other version': `is a version ${detail} recording, but this version of Swarmlab only reads versions up to ${PUZZLE_VERSION}`,
 			'too long': `ends after ${detail} days, but a recording can't be longer than ${MAX_RECORDING_MS / DAY_MS}`,
 			broken: `is a damaged recording; this part can't be read: ${detail}`
 		};

@@ -33,7 +33,7 @@ export type Consequence =
 	| { kind: 'returned' | 'global'; services: string[]; machine: string }
 	| { kind: 'unused'; machine: string }
 	/** `ms` is the time from the first failure to the last. */
-	| { kind: 'requests'; failed: number; total: number; ms: number };
+	| { kind: 'requests'; failed: number; ms: number };
 
 /** The bad news, with the worst first. */
 export const BAD_NEWS: readonly Consequence['kind'][] = [

@@ -120,7 +120,7 @@ function requestNews(traffic: Traffic, sites: readonly string[], from: number): 
 	if (silent.length > 0 && times.length === 0) return [{ kind: 'silent', sites: silent }];
 	return [
 		...(silent.length > 0 ? [{ kind: 'silent' as const, sites: silent }] : []),
-		...(visits.length > 0 ? [{ kind: 'requests' as const, failed: times.length, total: visits.length, ms }] : [])
+		...(visits.length > 0 ? [{ kind: 'requests' as const, failed: times.length, ms }] : [])
 	];
 }
 

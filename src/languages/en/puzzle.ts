@@ -58,7 +58,7 @@ export const puzzle = {
 	fixed: "I've fixed it",
 	testing: 'Testing your fix on a copy…',
 	notYet: "It isn't fixed yet.",
-	solved: 'Solved! Your fix holds.',
+	solved: 'Solved! Your fix has held on a copy.',
 	crashed: "The test couldn't be run. Try again.",
 	giveUp: 'Give up, and see what happened',
 	happened: 'What happened before you arrived',

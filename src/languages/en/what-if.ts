@@ -30,10 +30,10 @@ const consequences: Wording<Consequence> = {
 	returned: ({ services, machine }) => `${does(services, 'starts', 'start')} again on \`${machine}\`.`,
 	global: ({ services }) => `${does(services, 'keeps', 'keep')} running on the other nodes.`,
 	unused: ({ machine }) => `\`${machine}\` has no tasks to move.`,
-	requests: ({ failed, total, ms }) =>
+	requests: ({ failed, ms }) =>
 		failed === 0
 			? 'No request fails.'
-			: `${failed} of ${total} requests ${failed === 1 ? 'fails' : 'fail'}${ms >= 1000 ? `, over about ${lasting(ms)}` : ''}.`
+			: `Visitors get ${count(failed, 'error')}${ms >= 1000 ? `, over about ${lasting(ms)}` : ''}.`
 };
 
 /** The answer to a machine's "What if?". */

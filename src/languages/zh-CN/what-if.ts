@@ -29,8 +29,8 @@ export const whatIf: WhatIfTexts = {
 		returned: ({ services, machine }) => `${named(services)} 会在 \`${machine}\` 上重新启动。`,
 		global: ({ services }) => `${named(services)} 在其他节点上照常运行。`,
 		unused: ({ machine }) => `\`${machine}\` 上没有任务。`,
-		requests: ({ failed, total, ms }) =>
-			failed === 0 ? '没有请求失败。' : `${total} 个请求中有 ${failed} 个失败${ms >= 1000 ? `，集中在 ${lasting(ms)}内` : ''}。`
+		requests: ({ failed, ms }) =>
+			failed === 0 ? '没有请求失败。' : `访客有 ${failed} 个请求失败${ms >= 1000 ? `，集中在 ${lasting(ms)}内` : ''}。`
 	},
 	space: ''
 };

@@ -153,7 +153,7 @@ describe('recording format 3', () => {
 				return whyUnreadable(error, page.recording.why);
 			}
 		};
-		expect(why({ version: 7 })).toBe(page.recording.why.version(7, 6));
+		expect(why({ version: 8 })).toBe(page.recording.why.version(8, 7));
 		expect(why({ inputs: [{ ...saving, path: 'a' }] })).toBe(page.recording.why.shape('inputs[0].path'));
 		expect(why({ inputs: [{ ...saving, type: 'edit', at: -1 }] })).toBe(page.recording.why.shape('inputs[0].at'));
 	});

@@ -17,7 +17,7 @@ test('a database that leaves its rows behind comes first, whatever happens to it
 		expect(said(ask(box, mishap, host))[0]).toBe(`\`db\` starts empty, and its 3 rows stay behind on \`${host}\`.`);
 	const answer = ask(box, 'powerOff', host);
 	expect(answer.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['quorum', 'moved', 'requests']));
-	expect(said(answer).at(-1)).toMatch(/^\d+ of \d+ requests fail, over about \d+\ss/);
+	expect(said(answer).at(-1)).toMatch(/^Visitors get \d+ errors, over about \d+\ss/);
 });
 
 test('a pinned database waits for its machine, and has its rows after a reboot', () => {

@@ -1,6 +1,7 @@
 import { TestLog } from '../../../core/lesson/report/test-log.ts';
 import type { Answer, Question } from '../../../core/sandbox/answer.ts';
 import { whatIf } from '../../../core/sandbox/what-if.ts';
+import { nothingTouched } from '../../../core/view/reducers/actions.ts';
 import type { Host } from './host.ts';
 import type { Pacer } from './pacer.ts';
 import { continueOnCopy } from './test-copy.ts';
@@ -20,5 +21,7 @@ export async function answerOnCopy(
 	const log = new TestLog((view) => structuredClone(view));
 	const answer = await continueOnCopy(copy, (_, machines) => whatIf(question, machines, log), pacer, host);
 	const { start, events } = log.decisive(false)!;
+	// The film is about the answer, and not about what the user has last worked on.
+	start!.touched = nothingTouched();
 	return { ...answer, footage: thinned({ start: start!, events }, answer.trial.to) };
 }

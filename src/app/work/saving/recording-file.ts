@@ -3,7 +3,7 @@ import { EncodingError, decodeTextFile } from '../../../common/decode-text.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import {
 	DAY_MS,
-	START_TIME_VERSION,
+	PUZZLE_VERSION,
 	MAX_RECORDING_MS,
 	RecordingError,
 	type Recording
@@ -32,7 +32,7 @@ export function whyUnreadable(error: unknown, why: PageTexts['recording']['why']
 	if (error.detail === 'size') return why.size;
 	if (error.detail === 'many branches') return why.branches(MAX_BRANCHES, MAX_INPUTS);
 	if (error.kind === 'too long') return why.long(Number(error.detail), MAX_RECORDING_MS / DAY_MS);
-	if (error.kind === 'other version') return why.version(Number(error.detail), START_TIME_VERSION);
+	if (error.kind === 'other version') return why.version(Number(error.detail), PUZZLE_VERSION);
 	if (error.kind === 'not a recording') return why.other;
 	const era = /^era (\S+)/.exec(error.detail)?.[1];
 	return era === undefined ? why.shape(error.detail.replace(/:.*/, '')) : why.era(era);

@@ -159,7 +159,7 @@ describe('a link', () => {
 		expect(link.length).toBeLessThan(MAX_LINK_LENGTH);
 		for (const bad of ['', '1/', link.slice(0, -3), link.replace('1/', '1/e'), '1/AAAA', 'x/AAAA'])
 			await expect(readLink(bad), bad).rejects.toMatchObject({ name: LinkError.name, kind: 'damaged' });
-		await expect(readLink(link.replace('1/', '7/'))).rejects.toMatchObject({ kind: 'newer', version: 7 });
+		await expect(readLink(link.replace('1/', '8/'))).rejects.toMatchObject({ kind: 'newer', version: 8 });
 		// A link must still open with an unknown field from a later version, and with trailing punctuation from a chat or an email.
 		const more = await writeLink(JSON.stringify({ ...JSON.parse(data), at: 12 }));
 		expect(await unpackSession(await readLink(`${more}).`), lessonStart)).toMatchObject({ terminals: ['pi6'] });
