@@ -22,6 +22,6 @@ export async function answerOnCopy(
 	const answer = await continueOnCopy(copy, (_, machines) => whatIf(question, machines, log), pacer, host);
 	const { start, events } = log.decisive(false)!;
 	// The film is about the answer, and not about what the user has last worked on.
-	start!.touched = nothingTouched();
+	Object.assign(start!, { touched: nothingTouched(), action: undefined });
 	return { ...answer, footage: thinned({ start: start!, events }, answer.trial.to) };
 }
