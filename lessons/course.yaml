@@ -239,7 +239,9 @@ chapters:
       title:
         en: “docker-swarm之如何访问service” by 无踪无影 (in Chinese)
         zh-CN: 无踪无影《docker-swarm之如何访问service》
-      name: docker-swarm之如何访问service
+      name:
+        en: How to reach a service in Docker Swarm
+        zh-CN: docker-swarm之如何访问service
       sections:
         access: { en: Reaching a service, zh-CN: 访问 service }
         outside: { en: Reaching it from outside, zh-CN: 从外部访问 service }
@@ -305,7 +307,9 @@ chapters:
       title:
         en: “深入浅出Swarm” by Sun Hongliang (in Chinese)
         zh-CN: 孙宏亮《深入浅出Swarm》
-      name: 深入浅出Swarm
+      name:
+        en: Swarm in plain terms
+        zh-CN: 深入浅出Swarm
       url: http://blog.daocloud.io/swarm_analysis_part1/
       sections:
         introduction: { en: 1. Introduction, zh-CN: 1. Swarm 简介 }
@@ -330,7 +334,9 @@ chapters:
       title:
         en: “More Microservices Bliss with Docker 1.12 and Swarm only” by Hypriot
         zh-CN: Hypriot《More Microservices Bliss with Docker 1.12 and Swarm only》
-      name: More Microservices Bliss with Docker 1.12 and Swarm only
+      name:
+        en: More Microservices Bliss with Docker 1.12 and Swarm only
+        zh-CN: 只用 Docker 1.12 和 Swarm 玩转微服务
       url: https://blog.hypriot.com/post/more-microservice-bliss-with-docker-1-12/
       sections:
         proxy: { en: With and without a proxy, zh-CN: 有代理与没有代理 }
@@ -354,7 +360,9 @@ chapters:
       title:
         en: “小试 Docker swarm mode” (in Chinese)
         zh-CN: 《小试 Docker swarm mode》
-      name: 小试 Docker swarm mode
+      name:
+        en: A first try of Docker swarm mode
+        zh-CN: 小试 Docker swarm mode
       sections:
         background: { en: Background, zh-CN: 背景 }
         concepts: { en: Concepts, zh-CN: 概念 }

@@ -71,7 +71,7 @@ export class AppState implements AppContext {
 		if (!lesson || !step || this.router.route.page !== 'lesson') return undefined;
 		const isCauseHidden = this.lessonNav.session?.isCauseHidden ?? false;
 		const cause = isCauseHidden ? undefined : lesson.incident?.causes[0]?.step;
-		const show = lesson.incident ? ['timeline', ...(cause?.show ?? [])] : (step.show ?? []);
+		const show = (lesson.incident ? cause : step)?.show ?? [];
 		const key = `${lesson.id}/${step.id}`;
 		// A teacher can rewind a learner's unsolved incident, except in front of the class.
 		if (this.lessonNav.helpRequest && !this.settings.isPresenting) return { key, show: [...show, 'timeline'] };

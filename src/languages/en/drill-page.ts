@@ -32,11 +32,10 @@ const kinds: Record<Kind, string> = {
 	'ignored-key': 'ignored key'
 };
 
-/** Texts for the fire drill's page, apart from the report itself. The site search also uses them. */
+/** Texts for the fire drill's page, apart from the report itself. */
 export const drillPage = {
 	title: 'A fire drill for your stack',
 	summary: 'Find out what your visitors would notice when something goes wrong, before you deploy for real.',
-	keywords: 'fire drill dry validate lint pipeline ci',
 	does: [
 		'Swarmlab deploys your stack on copies of a simulated swarm, and sends visitors to it.',
 		'It updates each service, and then rolls out a broken release.',

@@ -3,7 +3,6 @@ import type { DrillPageTexts } from '../en/drill-page.ts';
 export const drillPage: DrillPageTexts = {
 	title: '给你的 stack 做一次故障演练',
 	summary: '在正式部署之前，先看看出故障时访客会遇到什么。',
-	keywords: '演练 演习 校验 试运行 流水线 drill dry lint ci',
 	does: [
 		'Swarmlab 把你的 stack 部署到模拟集群的多份拷贝上，并让访客来访问。',
 		'它会逐个更新服务，再发布一个有问题的版本。',

@@ -107,6 +107,7 @@ it("applies a step's file edit, unless it conflicts with the learner's own edits
 it('has a start page, contents, a search, and a page for each lesson with its pictures, also under a path', async () => {
 	const page = await site.open('deep/down/index.html#/');
 	await page.getByRole('link', { name: en.home.begin }).waitFor();
+	expect(await page.locator('.ways-in').innerText()).not.toContain(en.home.articles);
 	await site.picture(page, 'own-home');
 	await page.getByRole('button', { name: en.search.title }).click();
 	await page.keyboard.type('zebra');

@@ -6,6 +6,7 @@ import { MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
 import { mainSteps } from '../../../src/core/lesson/lesson-types.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { demo as demoWords } from '../../../src/languages/en/demo.ts';
+import { incident as enIncident } from '../../../src/languages/en/incident.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { search as enSearch } from '../../../src/languages/en/search.ts';
 import { search as zhSearch } from '../../../src/languages/zh-CN/search.ts';
@@ -25,19 +26,26 @@ const heading = (page: Page) => expect.poll(() => page.locator('#lesson h1').tex
 const results = (page: Page) => page.locator('dialog .results a');
 
 describe('the start page', () => {
-	it('shows a newcomer one button and the articles, and leads to the first lesson, the contents and the sandbox', async () => {
+	it('shows a newcomer one button and three other ways in, and leads to each of them', async () => {
 		const page = await site.open('', MOVING);
 		expect(await page.title()).toContain(en.contents.title);
 		const begin = page.getByRole('link', { name: en.home.begin });
 		await begin.waitFor();
 		expect(await page.locator('main .primary').allTextContents()).toEqual([en.home.begin]);
 		expect(await page.locator('a[href="#/lesson/first-swarm"]').count()).toBe(1);
+		expect(await page.locator('.ways-in strong').allTextContents()).toEqual([
+			en.home.articles,
+			en.home.incidents,
+			en.home.stack
+		]);
+		expect((await page.getByRole('link', { name: en.home.drill }).boundingBox())!.y).toBeLessThan(700);
+		await page.locator('.ways-in summary').press('Enter');
 		expect(await page.locator('.articles cite').allTextContents()).toEqual([
 			'Docker Deep Dive, chapter 10',
-			'docker-swarm之如何访问service',
-			'深入浅出Swarm',
+			'How to reach a service in Docker Swarm',
+			'Swarm in plain terms',
 			'More Microservices Bliss with Docker 1.12 and Swarm only',
-			'小试 Docker swarm mode'
+			'A first try of Docker swarm mode'
 		]);
 		const articles = await page.locator('.articles a').all();
 		expect(await Promise.all(articles.map((link) => link.getAttribute('href')))).toEqual(
@@ -47,7 +55,13 @@ describe('the start page', () => {
 		);
 		expect((await articles.at(-1)!.boundingBox())!.y).toBeLessThan(700);
 		expect(await page.getByRole('button', { name: en.contents.resume }).count()).toBe(0);
-		await page.getByRole('link', { name: en.home.sandboxOpen }).click();
+		await page.getByRole('link', { name: en.home.incidents }).click();
+		await expect
+			.poll(() => page.locator('.level:visible').allInnerTexts())
+			.toEqual([1, 2, 3].map(enIncident.difficulty));
+		await page.getByText("The ferry's departures show up at one pier").waitFor();
+		await page.goBack();
+		await page.getByRole('link', { name: en.home.stack }).click();
 		await page.waitForSelector('.go .button');
 		await page.goBack();
 		await page.getByRole('link', { name: en.home.all }).click();
@@ -126,7 +140,7 @@ describe('the start page', () => {
 		await page.evaluate(() => window.swarmlab.type('docker service create -d --name kept nginx\r', { node: 'mgr1' }));
 		await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('kept');
 		await page.goto(`${site.origin}/`);
-		await page.getByRole('button', { name: en.home.sandboxResume }).click();
+		await page.getByRole('link', { name: en.home.sandboxResume }).click();
 		await expect
 			.poll(() => page.evaluate(() => window.swarmlab.run('docker service ls', { node: 'mgr1' })))
 			.toMatchObject({ stdout: expect.stringContaining('kept') });
@@ -140,7 +154,7 @@ describe('the start page', () => {
 			['#/sandbox', '.go .button'],
 			['#/lesson', '#lesson'],
 			['#/anything', '#lesson'],
-			['#/', '.articles']
+			['#/', '.ways-in']
 		] as const) {
 			await page.evaluate((to) => (location.hash = to), hash);
 			await page.waitForSelector(there);
@@ -153,7 +167,7 @@ describe('the start page', () => {
 			location.hash = '#/';
 			(back as HTMLElement).click();
 		});
-		await page.waitForSelector('.articles');
+		await page.waitForSelector('.ways-in');
 		expect(new URL(page.url()).hash).toBe('#/');
 
 		await page.evaluate(() => (location.hash = '#/lesson/pi-swarm-mode'));
@@ -230,6 +244,20 @@ describe('the search', () => {
 		await expect.poll(() => isFocused(page.locator('#lesson h1'))).toBe(true);
 	});
 
+	it('answers plain questions with the import command and with the sandbox', async () => {
+		const page = await site.open('#/contents');
+		await page.keyboard.press('Alt+/');
+		const field = page.locator('dialog input');
+		await field.fill('import my swarm');
+		await field.press('Enter');
+		await page.getByText('swarmlab import --host').waitFor();
+		expect(await axe(page)).toEqual([]);
+		await field.fill('add a server');
+		await field.press('Enter');
+		await page.waitForURL(/#\/sandbox/);
+		await page.waitForSelector('.go .button');
+	});
+
 	it('explains a term and leads to the steps that use it, with the arrow keys alone', async () => {
 		const page = await site.open('#/contents');
 		await page.getByRole('button', { name: en.search.title, exact: true }).click();
@@ -241,6 +269,7 @@ describe('the search', () => {
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('dialog h2').textContent()).toContain('quorum');
 		expect(await page.locator('dialog').textContent()).toContain(enSearch.explained);
+		expect(await page.locator('dialog').textContent()).not.toMatch(/\p{Script=Han}/u);
 		await page.getByRole('button', { name: enSearch.back }).click();
 		await expect.poll(() => isFocused(term)).toBe(true);
 		await page.keyboard.press('Escape');

@@ -63,7 +63,13 @@ describe('an incident', () => {
 			.toMatchObject({ done: ['incident'], assisted: [] });
 		expect(await axe(page)).toEqual([]);
 
+		// The debrief has a wider pane. The tests are folded away, and the timeline waits for a rewind, and then has a key.
+		expect((await page.locator('#lesson').boundingBox())!.width).toBeGreaterThan(560);
+		expect(await page.locator('.tried:visible, #time .timeline').count()).toBe(0);
+		await press(page, en.tests);
+		await page.locator('.tried').waitFor();
 		await press(page, en.showProblem);
+		await page.getByText(en.timeline.shortened).waitFor();
 		await page.locator('#diagram svg text').getByText('Pending: no suitable node').waitFor();
 		await press(page, en.rewind);
 		await page.locator('#explanation').getByText('somebody ran docker stack deploy').waitFor();

@@ -26,6 +26,13 @@ test('the course lists its incidents in every language, from the easiest to the 
 		expect(languages.map(({ language }) => language)).toEqual(expect.arrayContaining(COMPLETE_LANGUAGES));
 });
 
+test.each(all)('$id names none of its causes in its summary, which the contents show', ({ languages }) => {
+	for (const { summary, incident } of languages) {
+		const spoilers = incident!.causes.flatMap((cause) => cause.spoilers);
+		expect(spoilers.filter((word) => summary.toLowerCase().includes(word.toLowerCase()))).toEqual([]);
+	}
+});
+
 test.each(all)('$id has variants, and links to lessons and errors that exist', ({ languages }) => {
 	const [written] = languages;
 	const variants = Array.from({ length: 16 }, (_, seed) => variantOf(written!, seed + 1));

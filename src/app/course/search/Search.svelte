@@ -1,6 +1,6 @@
 <!--
-	@component The search dialog for error messages, steps, glossary terms and cheat sheet entries. Arrow keys select a
-	result, and Enter opens it.
+	@component The search dialog for error messages, the sandbox's abilities, steps, glossary terms and cheat sheet
+	entries. Arrow keys select a result, and Enter opens it.
 -->
 <script module lang="ts">
 	import { isComposing } from '../../ui/dom/keyboard.ts';
@@ -17,13 +17,13 @@
 	import { SHEETS } from '../cheat-sheet/lazy.ts';
 	import { errorsPage } from '../../catalog/errors/addresses.ts';
 	import { ERRORS } from '../../catalog/errors/lazy.ts';
+	import { ABILITY_ROUTES, findAbilities } from './abilities.ts';
 	import { seenDebriefs } from './debriefs.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { COURSE_TITLES, loadSearchIndex, headOf } from '../../catalog/site-index.ts';
-	import { writeRoute } from '../../routing/route.ts';
+	import { writeRoute, type Route } from '../../routing/route.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import MarkedText from './MarkedText.svelte';
-	import { findPages, otherPages, type OtherPage } from './pages.ts';
 	import { mergeSteps, Search } from './search.ts';
 	import type { SearchTerm } from '../../catalog/search-index.ts';
 	import { SEARCH_TEXTS } from './texts.ts';
@@ -61,10 +61,11 @@
 			/error|fail|cannot|can't|unable|invalid|denied|\bnot?\b|: /i.test(typed) &&
 			query.includes(' ')
 	);
-	let others = $state.raw<OtherPage[]>([]);
-	let pages = $derived(isError ? [] : findPages(others, query));
+	let abilities = $derived(isError ? [] : findAbilities(query));
+	/** A term's English name helps with Docker's commands and output, so only English results have no second name. */
+	let hasGlosses = $derived(settings.lessonLanguage !== 'en');
 	let isEmpty = $derived(
-		found?.terms.length === 0 && matches.length + pages.length + found.entries.length + found.steps.length === 0
+		found?.terms.length === 0 && matches.length + abilities.length + found.entries.length + found.steps.length === 0
 	);
 	let onSheet = $derived(
 		found?.entries.length ? SHEETS[settings.language].loaded?.words.found(found.entries.length) : ''
@@ -91,13 +92,11 @@
 		const { language, lessonLanguage } = settings;
 		try {
 			const optional = course.lessons.filter((lesson) => lesson.optional).map(({ id }) => id);
-			const [index, { sheet, words }, all] = await Promise.all([
+			const [index, { sheet, words }] = await Promise.all([
 				loadSearchIndex(lessonLanguage),
 				SHEETS[language].request(),
-				otherPages(language),
 				ERRORS[language].request()
 			]);
-			others = all;
 			const now = loaded.get(lessonLanguage) ?? new Search(index, optional, entriesOf(sheet, words));
 			loaded.set(lessonLanguage, now);
 			finder = now;
@@ -114,6 +113,9 @@
 			await seenDebriefs(incidents, saving.worlds, (id) => course.loadAsWritten(id, settings.lessonLanguage))
 		);
 	}
+
+	/** Stays in the open sandbox, which needn't be the most recent one. */
+	const hrefOf = (route: Route): string => writeRoute(route.page === router.route.page ? router.route : route);
 
 	function titlesOf(place: string): { step: string; lesson: string } | undefined {
 		const [lesson, id] = place.split('/');
@@ -222,7 +224,7 @@
 		<div class="results">
 			{#if term}
 				<h2 tabindex="-1">
-					{term.name}{#if term.other !== term.name}<small>{term.other}</small>{/if}
+					{term.name}{#if hasGlosses && term.other !== term.name}<small>{term.other}</small>{/if}
 				</h2>
 				<p>{term.text}</p>
 				{#if term.steps.length > 0}
@@ -242,22 +244,32 @@
 				{/if}
 			{:else}
 				{#if !found || isEmpty || said === ''}<p>{said || t.try}</p>{/if}
+				{#if abilities.length > 0}
+					<ul>
+						{#each abilities as id (id)}
+							{const { title, text } = $derived(t.abilities[id])}
+							<li>
+								{#if id === 'import'}
+									<details>
+										<summary data-stop data-ability={id}><strong>{title}</strong> <span>{text}</span></summary>
+										<p>{t.importing.run}</p>
+										<p class="command" translate="no">swarmlab import --host ssh://root@MANAGER --out swarm.json</p>
+										<p>{t.importing.open}</p>
+									</details>
+								{:else}
+									<a href={hrefOf(ABILITY_ROUTES[id])} data-stop data-ability={id} onclick={() => dialog.close()}>
+										<strong>{title}</strong> <span>{text}</span>
+									</a>
+								{/if}
+							</li>
+						{/each}
+					</ul>
+				{/if}
 				{#if errors && isUnknownError}<p>
 						{errors.words.notFound}
 						<a href={errorsPage(settings.language)} target="_blank" rel="noopener">{errors.words.all}</a>
 					</p>{/if}
 				{#if isError}{@render errorList()}{/if}
-				{#if pages.length > 0}
-					<ul>
-						{#each pages as { route, title, text } (title)}
-							<li>
-								<a href={writeRoute(route)} data-stop onclick={() => dialog.close()}>
-									<strong>{title}</strong> <span>{text}</span>
-								</a>
-							</li>
-						{/each}
-					</ul>
-				{/if}
 				{#if found && found.terms.length > 0}
 					<h3>{t.terms}</h3>
 					<ul>
@@ -265,7 +277,7 @@
 							<li>
 								<button data-stop data-term={one.id} onclick={() => void show(one)}>
 									<strong><MarkedText parts={name} /></strong>
-									{#if one.other !== one.name}<small>{one.other}</small>{/if}
+									{#if hasGlosses && one.other !== one.name}<small>{one.other}</small>{/if}
 									<span><MarkedText parts={text} /></span>
 								</button>
 							</li>
@@ -310,7 +322,7 @@
 		{[
 			isError && matches[0]!.entry.text.title,
 			isUnknownError && errors?.words.notFound,
-			...pages.map(({ title }) => title),
+			...abilities.map((id) => t.abilities[id].title),
 			said,
 			onSheet
 		]
@@ -414,6 +426,16 @@
 	li > :focus-visible {
 		outline-offset: -2px;
 		background: var(--hover);
+	}
+
+	summary {
+		display: block;
+		cursor: pointer;
+	}
+
+	details p {
+		margin-top: 0.375rem;
+		color: var(--ink);
 	}
 
 	li span {

@@ -10,42 +10,26 @@
 	let t = $derived(settings.t.home);
 </script>
 
-{#if chapters.length > 0}
-	<nav class="articles" aria-labelledby="home-articles">
-		<h2 id="home-articles">{t.articles}</h2>
-		<p>{t.articlesLead}</p>
-		<ul>
-			{#each chapters as { id, title, source, rows } (id)}
-				{const lesson = $derived(rows.find(({ state }) => state !== 'done') ?? rows[0]!)}
-				{const done = $derived(rows.filter(({ state }) => state === 'done').length)}
-				{const minutes = $derived(rows.reduce((sum, row) => sum + row.minutes, 0))}
-				<li>
-					<a
-						href={writeRoute(
-							source!.hasPage ? { page: 'article', chapter: id } : { page: 'lesson', lesson: lesson.id, step: '' }
-						)}
-						title={source!.title}
-					>
-						<cite lang={languageOfName(source!.name)}>{source!.name}</cite>
-						<small>{title} · {done > 0 ? t.done(done, rows.length) : t.size(rows.length, minutes)}</small>
-					</a>
-				</li>
-			{/each}
-		</ul>
-	</nav>
-{/if}
+<ul class="articles">
+	{#each chapters as { id, title, source, rows } (id)}
+		{const lesson = $derived(rows.find(({ state }) => state !== 'done') ?? rows[0]!)}
+		{const done = $derived(rows.filter(({ state }) => state === 'done').length)}
+		{const minutes = $derived(rows.reduce((sum, row) => sum + row.minutes, 0))}
+		<li>
+			<a
+				href={writeRoute(
+					source!.hasPage ? { page: 'article', chapter: id } : { page: 'lesson', lesson: lesson.id, step: '' }
+				)}
+				title={source!.title}
+			>
+				<cite lang={languageOfName(source!.name)}>{source!.name}</cite>
+				<small>{title} · {done > 0 ? t.done(done, rows.length) : t.size(rows.length, minutes)}</small>
+			</a>
+		</li>
+	{/each}
+</ul>
 
 <style>
-	h2 {
-		color: var(--ink);
-		font-size: 1.0625rem;
-		font-weight: 650;
-	}
-
-	ul {
-		margin-top: 0.375rem;
-	}
-
 	a {
 		display: grid;
 		margin-inline: -0.5rem;

@@ -21,11 +21,12 @@
 	import Credit from './Credit.svelte';
 	import StageMark from './StageMark.svelte';
 	import Surprise from './Surprise.svelte';
-	import { stagesOf, stageWith, type StageView } from './stages.ts';
+	import { isIncidentList, stagesOf, stageWith, type StageView } from './stages.ts';
 
 	const { settings, workspace, course, saving, lessons, views } = useApp();
 	let classwork = $derived(course.assignment && views.classwork.current);
 	let t = $derived(settings.t.contents);
+	let incidentTexts = $derived(INCIDENT_TEXTS[settings.language].current?.incident);
 	let states = $derived(settings.t.step.state);
 	let saved = $derived(saving.allProgress.all());
 	let last = $derived(lessons.last());
@@ -83,34 +84,55 @@
 					{chapter.title} <code>Docker {chapter.era}</code>
 				</h3>
 			{/if}
-			<ol>
-				{#each chapter.rows as row (row.id)}
-					{@render lesson(row, false)}
-					{#each prepared.filter(({ preparation }) => preparation!.after === row.id) as incident (incident.id)}
-						{@render lesson(incident, true)}
-					{/each}
+			{#if isIncidentList(chapter.rows)}
+				<p class="surprise"><Surprise rows={chapter.rows} /></p>
+				{#each new Set(chapter.rows.map(({ difficulty }) => difficulty!)) as level (level)}
+					<svelte:element this={stage.chapters.length > 1 ? 'h4' : 'h3'} class="level">
+						{incidentTexts?.difficulty(level) ?? level}
+					</svelte:element>
+					<ol>
+						{#each chapter.rows.filter(({ difficulty }) => difficulty === level) as row (row.id)}
+							{@render incident(row, 'by-difficulty')}
+						{/each}
+					</ol>
 				{/each}
-			</ol>
-			<p class="surprise"><Surprise rows={chapter.rows} /></p>
+			{:else}
+				<ol>
+					{#each chapter.rows as row (row.id)}
+						{#if row.difficulty}{@render incident(row, 'in-order')}{:else}{@render lesson(row)}{/if}
+						{#each prepared.filter(({ preparation }) => preparation!.after === row.id) as offered (offered.id)}
+							{@render incident(offered, 'indented')}
+						{/each}
+					{/each}
+				</ol>
+				<p class="surprise"><Surprise rows={chapter.rows} /></p>
+			{/if}
 			<Credit {chapter} />
 		</section>
 	{/each}
 {/snippet}
 
-{#snippet lesson(row: LessonRow, isIndented: boolean)}
-	<li class={{ here: row.id === next?.id, indented: isIndented }}>
-		<span class="name">
-			<a class="title" href={hrefOf(row.id)} title={row.summary} lang={row.language}>{row.title}</a>
-			{#if isReadyFor(row)}<small class="ready">{t.ready}</small>
-			{:else if row.difficulty && row.isElective && row.state !== 'done'}
-				{const missing = $derived(row.preparation?.missing)}
-				{const sideTrip = $derived(row.preparation?.sideTrip)}
-				<small>
-					{#if sideTrip}<a href={hrefOf(sideTrip.lesson, sideTrip.step)}>{t.sideTrip(missing!)}</a>
-					{:else}{missing ? t.after(missing) : t.beyond}{/if}
-				</small>
-			{/if}
-		</span>
+{#snippet title(row: LessonRow)}
+	<a class="title" href={hrefOf(row.id)} title={row.difficulty ? undefined : row.summary} lang={row.language}>
+		{row.title}
+	</a>
+{/snippet}
+
+{#snippet timeAndAction(row: LessonRow)}
+	<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>
+	<span class="do">
+		{#if row.state === 'begun'}
+			<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
+		{:else if row.state === 'done'}
+			<button onclick={() => void lessons.startOver(row.id)}>{t.again}</button>
+		{:else if row.id === next?.id}<a href={hrefOf(row.id)}>{t.start}</a>
+		{/if}
+	</span>
+{/snippet}
+
+{#snippet lesson(row: LessonRow)}
+	<li class={{ here: row.id === next?.id }}>
+		<span class="name">{@render title(row)}</span>
 		<ol class="cells" aria-label={settings.t.step.progress}>
 			{#each row.cells as cell, i (cell.id)}
 				<li>
@@ -119,19 +141,33 @@
 					</a>
 				</li>
 			{/each}
-			{#if row.difficulty}
-				<li class="difficulty">{INCIDENT_TEXTS[settings.language].current?.incident.difficulty(row.difficulty)}</li>
-			{/if}
 		</ol>
-		<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>
-		<span class="do">
-			{#if row.state === 'begun'}
-				<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
-			{:else if row.state === 'done'}
-				<button onclick={() => void lessons.startOver(row.id)}>{t.again}</button>
-			{:else if row.id === next?.id}<a href={hrefOf(row.id)}>{t.start}</a>
-			{/if}
+		{@render timeAndAction(row)}
+	</li>
+{/snippet}
+
+{#snippet incident(row: LessonRow, place: 'by-difficulty' | 'in-order' | 'indented')}
+	{const cell = $derived(row.cells[0]!.state)}
+	<li class={['incident', { here: row.id === next?.id, indented: place === 'indented' }]}>
+		<span class="name">
+			<span class="state"><Cell state={cell} /></span>{@render title(row)}<span class="visually-hidden">
+				, {states[cell]}
+			</span>
 		</span>
+		<small class={['needs', { ready: isReadyFor(row) }]}>
+			{#if isReadyFor(row)}{t.ready}
+			{:else if row.isElective && row.state !== 'done'}
+				{const missing = $derived(row.preparation?.missing)}
+				{const sideTrip = $derived(row.preparation?.sideTrip)}
+				{#if sideTrip}<a href={hrefOf(sideTrip.lesson, sideTrip.step)}>{t.sideTrip(missing!)}</a>
+				{:else}{missing ? t.after(missing) : t.beyond}{/if}
+			{/if}
+		</small>
+		{@render timeAndAction(row)}
+		<p class="symptom">
+			{#if place !== 'by-difficulty' && incidentTexts}{incidentTexts.difficulty(row.difficulty!)} ·{/if}
+			<span lang={row.language}>{row.summary}</span>
+		</p>
 	</li>
 {/snippet}
 
@@ -152,10 +188,12 @@
 			</div>
 		{:else if next}
 			<div class="card">
-				<p>{isReturning ? t.nextLesson : t.first}</p>
+				<p>{!isReturning ? t.first : next.difficulty ? t.nextIncident : t.nextLesson}</p>
 				<strong>{next.title}</strong>
 				<p>{next.summary}</p>
-				<a class="button primary" href={hrefOf(next.id)}>{t.begin}<Icon name="chevron-right" /></a>
+				<a class="button primary" href={hrefOf(next.id)}>
+					{next.difficulty ? t.start : t.begin}<Icon name="chevron-right" />
+				</a>
 			</div>
 		{/if}
 		<ul class="ways">
@@ -209,14 +247,6 @@
 <style>
 	.surprise:has(:global(button)) {
 		margin-top: 0.75rem;
-	}
-
-	.difficulty {
-		align-self: center;
-		margin-left: 0.5rem;
-		color: var(--ink-2);
-		font-size: 0.8125rem;
-		white-space: nowrap;
 	}
 
 	main {
@@ -343,14 +373,16 @@
 	}
 
 	h2,
-	h3 {
+	h3,
+	.level {
 		scroll-margin-top: 1rem;
 		color: var(--ink);
 		font-size: 1.125rem;
 		font-weight: 650;
 	}
 
-	h3 {
+	h3,
+	.level {
 		margin: 1.25rem 0 0;
 		font-size: 0.9375rem;
 	}
@@ -401,19 +433,37 @@
 		box-shadow: inset 4px 0 0 var(--honey);
 	}
 
-	.name {
-		display: flex;
-		flex-wrap: wrap;
+	section > ol > .incident {
 		align-items: baseline;
-		column-gap: 0.625rem;
+		row-gap: 0;
+		padding-block: 0.125rem 0.5rem;
 	}
 
-	.indented .name {
-		padding-left: 1.25rem;
+	.name {
+		display: flex;
+		align-items: baseline;
+	}
+
+	.state {
+		display: flex;
+		flex: 0 0 1.625rem;
+		align-self: start;
+		margin-top: 0.5rem;
+	}
+
+	.symptom {
+		grid-column: 1 / -1;
+		padding-left: 1.625rem;
+		color: var(--ink-2);
+		text-wrap: pretty;
+	}
+
+	.indented :is(.name, .symptom) {
+		margin-left: 1.25rem;
 	}
 
 	small {
-		color: var(--ink-2);
+		color: var(--ink-3);
 		font-size: 0.8125rem;
 	}
 
@@ -499,6 +549,16 @@
 			grid-column: 1 / -1;
 			padding-bottom: 0.25rem;
 		}
+
+		.needs {
+			order: 1;
+			grid-column: 1 / -1;
+			padding-left: 1.625rem;
+		}
+
+		.indented .needs {
+			margin-left: 1.25rem;
+		}
 	}
 
 	@media (max-width: 899.98px) {
@@ -532,6 +592,19 @@
 		.cells a {
 			width: 1.5rem;
 			height: 2rem;
+		}
+
+		/* An incident's title and symptom get the whole width, and the rest shares the line below them. */
+		.incident .name {
+			grid-column: 1 / -1;
+		}
+
+		.incident .needs {
+			grid-column: 1;
+		}
+
+		.incident :is(.minutes, .do) {
+			order: 1;
 		}
 	}
 </style>

@@ -1,6 +1,6 @@
 <!--
-	@component The start page, with one way into the course, a tour of a swarm, the articles and the sandbox. Returning
-	learners see their unfinished work or their next lesson, and a practice suggestion.
+	@component The start page, with one button for the course, the other ways in, and a tour of a swarm. Returning learners
+	see their unfinished work or what comes next, and a practice suggestion.
 -->
 <script lang="ts">
 	import { MediaQuery } from 'svelte/reactivity';
@@ -14,13 +14,12 @@
 	import { ESSAYS, headOf } from '../../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
-	import { classOf } from '../../storage/progress/learner.ts';
 	import { suggestLessons } from './suggestions.ts';
-	import Articles from './Articles.svelte';
 	import Demo from './demo/Demo.svelte';
 	import { chooseReview } from './review.ts';
 	import { stagesOf } from './stages.ts';
 	import { storedWork } from './stored-work.ts';
+	import WaysIn from './WaysIn.svelte';
 
 	/** Maximum number of other unfinished lessons to list. */
 	const MAX_OTHERS = 3;
@@ -47,15 +46,10 @@
 	let isJustAfterCore = $derived(
 		isCoreFinished && app.course.entries.some(({ id, followsCore }) => followsCore && id === next?.id)
 	);
-	// A class follows its teacher's order.
-	let articles = $derived(
-		classOf(app.course.learner) ? [] : stages.slice(1).flatMap((stage) => stage.chapters.filter(({ source }) => source))
-	);
 	let practice = $derived(PRACTICE_TEXTS[settings.language]);
 	/** The current time. It's refreshed when the tab's visibility changes, because a tab can stay open overnight. */
 	let now = $state(Date.now());
 	let review = $derived(chooseReview(app.course.entries, works, now));
-	let sandbox = $derived(saving.worlds.of('')[0]);
 	let classwork = $derived(app.course.assignment && app.views.classwork.current);
 	const oneColumn = new MediaQuery('(max-width: 999.98px)');
 	/** In a single column, newcomers see the tour first. Everybody else has work to continue, or a class to follow. */
@@ -63,12 +57,6 @@
 </script>
 
 <svelte:document onvisibilitychange={() => (now = Date.now())} />
-
-{#snippet essays()}
-	{#each ESSAYS ? inLanguage(ESSAYS, settings.lessonLanguage) : [] as { page, title, minutes } (page)}
-		<p class="essay">{t.ratherRead}<a class="jump" href={page}>{title}</a>{t.essay(minutes)}</p>
-	{/each}
-{/snippet}
 
 {#snippet tour()}<Demo lesson={isTourFirst ? next?.id : undefined} />{/snippet}
 
@@ -97,7 +85,7 @@
 							? settings.t.resume.goOn
 							: isJustAfterCore
 								? t.afterCore
-								: settings.t.contents.nextLesson}
+								: settings.t.contents[next.difficulty ? 'nextIncident' : 'nextLesson']}
 					</p>
 					<h2 id="home-go-on">{step === undefined ? title : cells[step]!.title}</h2>
 					{#if step !== undefined}
@@ -112,7 +100,9 @@
 						{settings.t.contents.resume}<Icon name="chevron-right" />
 					</button>
 				{:else}
-					<a class="button primary" href="#/lesson/{id}">{settings.t.contents.begin}<Icon name="chevron-right" /></a>
+					<a class="button primary" href="#/lesson/{id}">
+						{settings.t.contents[next.difficulty ? 'start' : 'begin']}<Icon name="chevron-right" />
+					</a>
 				{/if}
 				{#if others.length > 0}
 					<p class="more">
@@ -141,7 +131,7 @@
 				{@render contents()}
 			</section>
 		{/if}
-		{#if review}
+		{#if review && review.entry.id !== next?.id}
 			{const { kind, steps, entry, topic, why } = $derived(review)}
 			<section class="card" aria-labelledby="home-practice">
 				<div>
@@ -162,29 +152,14 @@
 				</a>
 			</section>
 		{/if}
-		{@render essays()}
-		<Articles chapters={articles} />
+		<WaysIn {stages} />
 	</div>
 
 	<div class="try">
 		{#if !isTourFirst}{@render tour()}{/if}
-		<section class="card" aria-labelledby="home-sandbox">
-			<div>
-				<p>{t.sandboxFor}</p>
-				<h2 id="home-sandbox">{t.sandbox}</h2>
-				<p>{t.sandboxLead}</p>
-			</div>
-			<p class="foot">
-				{#if sandbox}
-					<button class="button" onclick={() => app.go({ page: 'sandbox', world: sandbox.id })}>
-						{t.sandboxResume}<Icon name="chevron-right" />
-					</button>
-				{/if}
-				<a class={['button', { ghost: sandbox }]} href="#/sandbox">
-					{t.sandboxOpen}{#if !sandbox}<Icon name="chevron-right" />{/if}
-				</a>
-			</p>
-		</section>
+		{#each ESSAYS ? inLanguage(ESSAYS, settings.lessonLanguage) : [] as { page, title, minutes } (page)}
+			<p class="essay">{t.ratherRead}<a class="jump" href={page}>{title}</a>{t.essay(minutes)}</p>
+		{/each}
 		{#if app.course.learner}
 			{const texts = $derived(settings.t.learner)}
 			<a class="button ghost" href="#/class/learners">
@@ -238,19 +213,13 @@
 		display: grid;
 		justify-items: start;
 		gap: 0.625rem;
-		margin-bottom: 0.625rem;
+		margin-bottom: 2rem;
 	}
 
 	.begin .button {
 		min-height: 3rem;
 		padding-inline: 1.5rem 1.125rem;
 		font-size: 1.0625rem;
-	}
-
-	.learn > :global(nav) {
-		margin-top: 1.5rem;
-		padding-top: 1.25rem;
-		border-top: 1px solid var(--line);
 	}
 
 	.more a,
@@ -288,15 +257,11 @@
 	}
 
 	.more {
-		width: 100%;
-	}
-
-	.more,
-	.foot {
 		display: flex;
 		flex-wrap: wrap;
 		align-items: center;
 		gap: 0.5rem 0.875rem;
+		width: 100%;
 	}
 
 	.only {
@@ -321,6 +286,10 @@
 		.tour-first {
 			gap: 0.75rem;
 			padding: 0.75rem 0.75rem 2rem;
+		}
+
+		.tour-first .begin {
+			margin-bottom: 1rem;
 		}
 
 		.tour-first h1 {

@@ -25,7 +25,7 @@ export interface SectionView {
 	steps: ArticleStep[];
 }
 
-/** An article's title isn't translated, so it needs its own `lang`. */
+/** A course may leave an article's title untranslated, so it needs its own `lang`. */
 export const languageOfName = (name: string): string | undefined => (/\p{Script=Han}/u.test(name) ? 'zh' : undefined);
 
 /**

@@ -53,17 +53,22 @@ function isUnfinished({ entry, progress, savedAt }: SavedWork): boolean {
 }
 
 /**
- * Returns the IDs of the unfinished lessons, projects and incidents, most recent first.
+ * Returns the work that the learner has begun or finished, most recent first.
  * @param last ID of the most recently visited lesson
  */
-export function unfinishedWork(works: readonly SavedWork[], last: string | undefined): string[] {
+export function recentWork(works: readonly SavedWork[], last: string | undefined): SavedWork[] {
 	const timeOf = ({ entry, progress, savedAt = 0 }: SavedWork): number =>
 		entry.id === last ? Infinity : Math.max(savedAt, ...Object.values(progress.reached ?? {}));
 	return works
-		.filter(isUnfinished)
-		.sort((a, b) => timeOf(b) - timeOf(a))
-		.map(({ entry }) => entry.id);
+		.filter((work) => isUnfinished(work) || hasEnded(work.entry, work.progress))
+		.sort((a, b) => timeOf(b) - timeOf(a));
 }
+
+/** Returns the IDs of the unfinished lessons, projects and incidents, most recent first. */
+export const unfinishedWork = (works: readonly SavedWork[], last: string | undefined): string[] =>
+	recentWork(works, last)
+		.filter(isUnfinished)
+		.map(({ entry }) => entry.id);
 
 /**
  * Returns the kinds of help that the learner needed, highest weight first. If they have practised since, only the last

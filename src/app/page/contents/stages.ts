@@ -76,12 +76,20 @@ function coreOf(chapters: readonly ChapterView[]): ChapterView[] {
 	});
 }
 
-/** Returns the optional part of each chapter. Articles stay whole, and incidents are in the order of their lessons. */
+/** Returns true if the rows are all optional incidents. Those are listed by difficulty, because nobody takes them in order. */
+export const isIncidentList = (rows: readonly LessonRow[]): boolean =>
+	rows.every(({ difficulty, isElective }) => difficulty && isElective);
+
+/**
+ * Returns the optional part of each chapter. Articles stay whole, and equally difficult incidents are in the order of
+ * their lessons.
+ */
 function electivesOf(chapters: readonly ChapterView[]): ChapterView[] {
 	const ids = chapters.flatMap(({ rows }) => rows.map(({ id }) => id));
 	const placeOf = ({ id, preparation }: LessonRow): number => ids.indexOf(preparation?.after ?? id);
 	return chapters.flatMap((chapter) => {
 		const rows = chapter.rows.filter(({ isElective }) => isElective).sort((a, b) => placeOf(a) - placeOf(b));
+		if (isIncidentList(rows)) rows.sort((a, b) => a.difficulty! - b.difficulty!);
 		return rows.length > 0 ? { ...chapter, rows: chapter.source ? chapter.rows : rows } : [];
 	});
 }

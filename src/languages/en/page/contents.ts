@@ -6,6 +6,7 @@ export const contents = {
 		lead: 'This page simulates a complete Docker Swarm cluster. Type real commands, pull the plug on a machine, and see what happens and why.',
 		first: 'Start here',
 		nextLesson: 'Next lesson',
+		nextIncident: 'Next incident',
 		begin: 'Start lesson',
 		start: 'Start',
 		resume: 'Continue',
@@ -44,22 +45,27 @@ export const contents = {
 		core: { title: 'The core', summary: 'Take these lessons in order. Everything else is optional.' },
 		finishedCore: "You've finished the core. Everything else is optional.",
 		afterCore: "You've finished the core. We recommend this next:",
-		articles: 'The articles behind the course',
-		articlesLead: 'Each one has lessons that follow it step by step.',
 		source: 'Based on ',
 		size: (lessons: number, minutes: number): string =>
 			`${units(lessons, 'lesson')}, ${minutes < 60 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} h`}`,
 		done: (done: number, of: number): string => `${done} of ${units(of, 'lesson')} completed`,
 		all: 'All lessons',
-		sandbox: 'Sandbox',
-		sandboxFor: 'Already know Docker Swarm?',
-		sandboxLead: 'Choose your own machines and try anything you like, without a lesson.',
-		sandboxOpen: 'Choose machines',
+		ways: 'Other ways to start',
+		articles: 'Follow an article',
+		articlesLead: 'Read along, and try each step here.',
+		incidents: 'Fix a broken cluster',
+		incidentsLead: (solved: number, all: number): string =>
+			solved > 0
+				? `You've solved ${solved} of ${units(all, 'incident')}.`
+				: `Find the cause in ${units(all, 'incident')}.`,
+		stack: 'Try your own stack',
+		stackLead: 'Deploy it in a sandbox, and break things.',
+		drill: 'Run a fire drill on it',
 		sandboxResume: 'Continue your last sandbox'
 	},
 	search: {
 		title: 'Search',
-		field: 'Search lessons, terms and errors',
+		field: 'Search, or ask a question',
 		failed: "Can't load the search. Check your internet connection, and then try again."
 	},
 	resume: {

@@ -6,6 +6,7 @@ export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'
 		lead: '这个页面模拟了一个完整的 Docker Swarm 集群。你可以运行真实的命令，拔掉某台机器的电源，看看会发生什么，又是为什么。',
 		first: '从这里开始',
 		nextLesson: '下一课',
+		nextIncident: '下一个故障',
 		begin: '开始学习',
 		start: '开始',
 		resume: '继续',
@@ -44,22 +45,25 @@ export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'
 		core: { title: '主线课程', summary: '按顺序学完这几课就够了，其余都是选学。' },
 		finishedCore: '主线课程已经学完了。其余内容都是选学。',
 		afterCore: '主线课程已经学完了，建议接着学：',
-		articles: '课程参考的文章',
-		articlesLead: '每篇都有配套课程，带你一步步动手做一遍。',
 		source: '参考：',
 		size: (lessons, minutes) =>
 			`${lessons} 课，${minutes < 60 ? `${minutes} 分钟` : `约 ${Math.round(minutes / 30) / 2} 小时`}`,
 		done: (done, of) => `已完成 ${done}/${of} 课`,
 		all: '全部课程',
-		sandbox: '沙盒',
-		sandboxFor: '已经熟悉 Docker Swarm？',
-		sandboxLead: '自己选择机器，想试什么就试什么，没有课程步骤。',
-		sandboxOpen: '选择机器',
+		ways: '其他入口',
+		articles: '跟着文章动手做',
+		articlesLead: '一边读，一边在这里试每一步。',
+		incidents: '修复出故障的集群',
+		incidentsLead: (solved, all) =>
+			solved > 0 ? `共 ${all} 个故障，你已经解决了 ${solved} 个。` : `${all} 个故障，等你找出原因。`,
+		stack: '试试自己的 stack',
+		stackLead: '把它部署到沙盒里，随便折腾。',
+		drill: '给它做一次故障演练',
 		sandboxResume: '继续上次的沙盒'
 	},
 	search: {
 		title: '搜索',
-		field: '搜索课程、术语和报错',
+		field: '搜索，或者直接提问',
 		failed: '无法加载搜索功能。检查网络连接后再试一次。'
 	},
 	resume: {

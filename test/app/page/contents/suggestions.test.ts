@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { overview } from '../../../../src/app/catalog/overview.ts';
 import type { CourseEntry } from '../../../../src/app/catalog/site-index.ts';
 import { suggestLessons } from '../../../../src/app/page/contents/suggestions.ts';
@@ -157,4 +157,51 @@ test('a core comes first, and the rest is optional, with articles whole and inci
 		{ after: 'two', missing: 'Lesson two' },
 		undefined
 	]);
+});
+
+describe('with optional incidents', () => {
+	const incident = (id: string, difficulty: number): CourseEntry => ({
+		...lesson(id, 'on-call'),
+		difficulty,
+		isElective: true
+	});
+	const course = [
+		...ROUTE.map((entry) => ({ ...entry, isElective: entry.chapter!.stage === PAST })),
+		...Object.entries({ hard: 3, easy1: 1, medium1: 2, easy2: 1, easy3: 1, medium2: 2 }).map(([id, level]) =>
+			incident(id, level)
+		)
+	];
+	const doneAt = (time: number): Progress => ({ ...at('b', 'a', 'b'), reached: { b: time } });
+	const begunAt = (time: number): Progress => ({ ...at('b', 'a'), reached: { a: time } });
+	const suggested = (kept: Record<string, Progress>) => choices(kept, undefined, course);
+
+	test('lists them by difficulty', () => {
+		expect(
+			stages({}, undefined, course)
+				.at(-1)!
+				.rows.map(({ difficulty }) => difficulty)
+		).toEqual([1, 1, 1, 2, 2, 3]);
+	});
+
+	test('a learner who has turned to them gets another one, and no lesson from the history', () => {
+		const solved = { easy1: doneAt(2), easy2: doneAt(3), easy3: doneAt(4) };
+		expect(suggested({ older: doneAt(1), ...solved })).toMatchObject({ next: { id: 'medium1' }, following: undefined });
+		expect(suggested({ older: begunAt(1), ...solved })).toMatchObject({
+			next: { id: 'medium1' },
+			others: [{ id: 'older' }]
+		});
+		expect(suggested({ easy1: doneAt(1) })).toMatchObject({ next: { id: 'easy2' }, following: { id: 'first' } });
+	});
+
+	test("the next one isn't easier, unless the learner has given up", () => {
+		expect(suggested({ medium1: doneAt(1) }).next!.id).toBe('medium2');
+		expect(suggested({ medium1: { ...at('b'), assisted: ['b'] } }).next!.id).toBe('easy1');
+	});
+
+	test('the course goes on after a single one, after a later lesson, and when none is left', () => {
+		expect(suggested({ first: doneAt(1), easy1: doneAt(2) }).next!.id).toBe('one');
+		expect(suggested({ easy1: doneAt(1), easy2: doneAt(2), first: begunAt(3) }).next!.id).toBe('first');
+		const all = course.filter(({ difficulty }) => difficulty).map(({ id }) => [id, doneAt(1)] as const);
+		expect(suggested(Object.fromEntries(all)).next!.id).toBe('first');
+	});
 });

@@ -21,6 +21,7 @@
 	import ActionList from './ActionList.svelte';
 	import Diagnosis from './Diagnosis.svelte';
 	import { incidentTexts } from './texts.ts';
+	import TimelineKey from './TimelineKey.svelte';
 
 	let { session }: { session: Session } = $props();
 	const app = useApp();
@@ -58,7 +59,11 @@
 	let wasHidden = false;
 	$effect(() => void (wasHidden ||= session.phase === 'live' && session.isCauseHidden));
 	function appear(heading: HTMLElement): void {
-		if (wasHidden) heading.focus({ preventScroll: true });
+		if (wasHidden) {
+			heading.focus({ preventScroll: true });
+			// The debrief and its diagram need the editor's room.
+			untrack(() => session.files.isOpen && session.files.hide());
+		}
 		requestAnimationFrame(() => {
 			const scroller = heading.closest('.scroll');
 			scroller?.scrollBy(0, heading.getBoundingClientRect().top - scroller.getBoundingClientRect().top - 16);
@@ -90,9 +95,8 @@
 			<ActionList rows={actionRowsOf([mistake], lesson)} />
 		{/if}
 		{#if !cause.isStaged}
-			<p>{(mistake ? t.trigger : t.cause)(formatClock(causeAt))}</p>
+			<p>{mistake ? t.trigger : t.cause}</p>
 			<ActionList rows={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
-		{:else}<p>{t.causeAt(formatClock(causeAt))}</p>
 		{/if}
 		<p class="rewinds">
 			<button class="button small" onclick={() => rewind(causeAt)}>
@@ -105,6 +109,7 @@
 				{t.showProblem}
 			</button>
 		</p>
+		{#if workspace.isOpen('timeline')}<TimelineKey />{/if}
 
 		<div class="routes" role="group" aria-label={t.commands}>
 			<h3>{t.yours(own.length)}</h3>

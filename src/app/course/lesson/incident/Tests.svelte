@@ -46,6 +46,13 @@
 		if (narrow && test.isRunning) workspace.showLesson();
 	});
 
+	/** On a desktop, the goals and the tests fold away when the debrief opens, and come back for the next test. */
+	let isFoldable = $derived(!narrow && !session.isCauseHidden);
+	let isFolded = $derived(isFoldable);
+	$effect(() => {
+		if (test.isRunning) isFolded = false;
+	});
+
 	function toggle(): void {
 		isWanted = !isOpen;
 		workspace.showLesson();
@@ -73,8 +80,20 @@
 	tabindex="0"
 	aria-live="polite"
 >
+	{#if isFoldable && (list ?? failure ?? !guide.isDone)}
+		<button
+			class={['button ghost small', { beside: isPassed }]}
+			aria-expanded={!isFolded}
+			onclick={() => (isFolded = !isFolded)}
+		>
+			{isPassed ? t.tests : settings.t.goals.title}<Icon name={isFolded ? 'chevron-right' : 'chevron-down'} size={14} />
+		</button>
+	{/if}
 	<!-- Hide the goals once the incident has ended, to leave space for the debrief. -->
-	<ul hidden={guide.isDone ? !failure : session.isCauseHidden && !session.isUnsolved} {@attach showFailure}>
+	<ul
+		hidden={isFolded || (guide.isDone ? !failure : session.isCauseHidden && !session.isUnsolved)}
+		{@attach showFailure}
+	>
 		{#each checks as { goal }, index (index)}
 			<Goal
 				goal={failure && index > failure.passed ? `${goal} <small>${t.untested}</small>` : goal}
@@ -91,13 +110,15 @@
 		</p>
 	{/if}
 	{#if list && session.phase === 'live'}
-		{#key list}<Tried
-				{session}
-				{list}
-				title={failure ? status : (TESTING_TEXTS[settings.language].current?.testing.tried ?? '')}
-				report={failure?.report}
-				{note}
-			/>{/key}
+		<div hidden={isFolded}>
+			{#key list}<Tried
+					{session}
+					{list}
+					title={failure ? status : (TESTING_TEXTS[settings.language].current?.testing.tried ?? '')}
+					report={failure?.report}
+					{note}
+				/>{/key}
+		</div>
 	{/if}
 	{#if test.isRunning}<TestActivity {session} />{/if}
 	<!-- Remount the remarks after each test, because they describe the most recent passing fix. -->
@@ -144,6 +165,21 @@
 	.reached {
 		color: var(--ok-ink);
 		font-weight: 600;
+	}
+
+	button {
+		justify-self: start;
+		margin: -0.375rem -0.625rem;
+	}
+
+	.beside {
+		position: absolute;
+		top: 0.75rem;
+		right: 1.625rem;
+	}
+
+	.beside ~ .reached {
+		padding-right: 4.5rem;
 	}
 
 	.narrow {

@@ -25,7 +25,9 @@
 	const { settings, workspace } = useApp();
 	const timeBar = deferredFlag(() => views !== undefined);
 	let hasTimeline = $derived(!real && workspace.isOpen('timeline'));
-	let compact = $derived(settings.layout === 'sheet');
+	let isDebrief = $derived(!!session.initial?.lesson?.incident && !session.isCauseHidden);
+	// A debrief takes so much of the width that the full time bar would leave none for its timeline.
+	let compact = $derived(settings.layout === 'sheet' || isDebrief);
 
 	/** The heights, in pixels, of the diagram's toolbar, the explanation line (with borders) and the top bar. */
 	const BAR = 40;
@@ -51,7 +53,6 @@
 	let terminalHeight = $derived.by(() => {
 		const usual = defaultTerminalHeight(height, settings.scale);
 		// An incident's debrief lists its clues below the diagram, and doesn't need the terminal.
-		const isDebrief = session.initial?.lesson?.incident && !session.isCauseHidden;
 		const holdsEditor = session.files.isOpen && !placesEditor;
 		let automatic = holdsEditor ? usual + EDITOR * settings.scale : isDebrief ? usual / 2 : usual;
 		if (isEditing) automatic = Math.min(automatic, Math.max(lowest, shared - EDITING * settings.scale));
