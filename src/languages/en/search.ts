@@ -26,7 +26,7 @@ export const search = {
 			title: 'Add a machine',
 			text: 'In a sandbox, press "Add a machine" below the diagram. You get a fresh one, and join it yourself.',
 			asks: [
-				`add another extra additional more new fourth fifth 4th create provision spin attach need + ${MACHINE} ! ${DOCKER} service memory ram name elect leader`,
+				`add another extra additional more new fourth fifth 4th buy bought rent create provision spin attach need + ${MACHINE} ! ${DOCKER} service memory ram name elect leader`,
 				`grow expand enlarge extend bigger larger scale-out + swarm cluster sandbox ! service replica`
 			]
 		},
@@ -44,7 +44,7 @@ export const search = {
 			title: 'What if a machine loses power, reboots or is drained?',
 			text: 'In a sandbox, open the machine\'s menu and choose "What if…?". The answer comes from a copy, so your swarm doesn\'t change.',
 			asks: [
-				`reboot restart power unplug shutdown shut turn-off switch-off offline outage maintenance + ${MACHINE} ! policy`,
+				`reboot restart power unplug shutdown shut off plug offline outage maintenance + ${MACHINE} ! policy`,
 				`if when safe safely can survive simulate + drain die dies down fail failure crash lose kill + ${MACHINE}`,
 				'what-if ! service task container replica update',
 				'power-cut power-outage power-failure'
@@ -79,8 +79,8 @@ export const search = {
 			text: 'The command "swarmlab import" copies it into the simulation, and changes nothing. Press here to see how.',
 			asks: [
 				'import ! compose yaml yml image progress',
-				`copy clone load bring mirror reproduce recreate simulate rehearse + ${SWARM} ! file image`,
-				`real existing actual inherited + swarm cluster + my our use here sandbox`
+				`copy clone snapshot load bring mirror reproduce recreate simulate rehearse + ${SWARM} ! file image`,
+				'real live existing actual inherited production prod + swarm cluster + my our use here sandbox simulator'
 			]
 		}
 	},

@@ -1,6 +1,6 @@
 import type { SearchTexts } from '../en/search.ts';
 
-const MACHINE = '机器 服务器 节点 主机 虚拟机 领导者 一台 manager worker node';
+const MACHINE = '机器 服务器 节点 主机 虚拟机 领导者 一台 两台 几台 machine manager worker node';
 const STACK = 'stack compose yaml yml 应用 项目 编排文件 配置文件';
 const PEOPLE = '同事 别人 朋友 学生 团队 新人 其他人 队友';
 const DOCKER = '标签 约束 副本 任务 容器 端口 网络 密钥 卷 镜像 限制 上限 预留';
@@ -19,7 +19,7 @@ export const search: SearchTexts = {
 			title: '添加机器',
 			text: '在沙盒里点击图下方的“添加机器”，就能得到一台新机器，再由你把它加入集群。',
 			asks: [
-				`加 新增 新建 再来 再要 多一 不够 第四 扩容 扩充 + ${MACHINE} ! ${DOCKER} 内存 加密 加锁 重新加入 领导者`,
+				`加 新增 新建 再来 再要 再多 买 多一 不够 第四 扩容 扩充 + ${MACHINE} ! ${DOCKER} 内存 加密 加锁 重新加入 领导者`,
 				'扩容 扩大 扩展 扩充 + 集群 沙盒 ! 服务 副本'
 			]
 		},
@@ -65,8 +65,8 @@ export const search: SearchTexts = {
 			text: '“swarmlab import”命令能把它复制到模拟器里，不会做任何改动。点击查看步骤。',
 			asks: [
 				'导入 ! compose yaml yml 镜像 进度',
-				'复制 克隆 拷贝 搬进 搬过来 复现 + 集群 环境 swarm ! 文件 镜像',
-				'真实 现有 线上 生产 + 集群 环境 swarm + 模拟 沙盒 这里 用'
+				'复制 克隆 拷贝 搬进 搬过来 放进来 弄进来 复现 + 集群 环境 swarm ! 文件 镜像',
+				'真实 现有 线上 生产 公司 + 集群 环境 swarm + 模拟 沙盒 这里 用'
 			]
 		}
 	},

@@ -19,6 +19,8 @@ export const ABILITY_ROUTES: Readonly<Record<Exclude<Ability, 'import'>, Route>>
 /** Maximum number of results. They stand above the lessons, and mustn't push those out of view. */
 const MAX_ABILITIES = 2;
 
+const MACHINE_NAME = /\b(mgr|wrk|srv|vm|node|host|server|manager|worker)-?\d+\b/gi;
+
 /** Returns a word's stem, but keeps "worker" and "server" apart from "work" and "serve". */
 const rootOf = (word: string): string => /^(.+er)s?$/.exec(word)?.[1] ?? stem(word);
 
@@ -37,7 +39,7 @@ export function findAbilities(typed: string): Ability[] {
 	const query = typed.normalize('NFKC').replace(/\p{Script=Han}+/gu, ' $& ');
 	// A command or a flag is a question about Docker.
 	if (/^\s*docker (?!swarm|compose)|(^|\s)--\w/i.test(query)) return [];
-	const stems = stemsOf(query);
+	const stems = stemsOf(query.replace(MACHINE_NAME, 'machine'));
 	const hasAny = (words: string): boolean =>
 		words
 			.split(' ')

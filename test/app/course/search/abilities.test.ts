@@ -22,6 +22,8 @@ test.each([
 	['给机器改名字', 'setUp'],
 	['试试自己的 compose 文件', 'stack'],
 	['上线前检查 stack 有没有问题', 'drill'],
+	['will the site stay up when srv2 is switched off?', 'whatIf'],
+	['mgr1能重启吗', 'whatIf'],
 	['dry run', 'drill'],
 	['测试compose文件', 'drill']
 ])('"%s" finds the ability %s', (typed, ability) => {
