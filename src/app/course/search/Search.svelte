@@ -4,7 +4,7 @@
 -->
 <script module lang="ts">
 	import { isComposing } from '../../ui/dom/keyboard.ts';
-	import type { LanguageTag } from '../../../core/locale/languages.ts';
+	import { SOURCE_LANGUAGE, type LanguageTag } from '../../../core/locale/languages.ts';
 	import type { Search as Finder } from './search.ts';
 
 	/** Caches the search index for each language, so that the dialog reopens instantly. */
@@ -63,7 +63,7 @@
 	);
 	let abilities = $derived(isError ? [] : findAbilities(query));
 	/** A term's English name helps with Docker's commands and output, so only English results have no second name. */
-	let hasGlosses = $derived(settings.lessonLanguage !== 'en');
+	let hasGlosses = $derived(settings.lessonLanguage !== SOURCE_LANGUAGE);
 	let isEmpty = $derived(
 		found?.terms.length === 0 && matches.length + abilities.length + found.entries.length + found.steps.length === 0
 	);

@@ -1,10 +1,13 @@
 // Finds what Swarmlab can do outside its lessons, from questions in the reader's own words.
-import type { SearchTexts } from '../../../languages/en/search.ts';
+import type { SearchWords } from '../../../languages/en/search-words.ts';
 import type { Route } from '../../routing/route.ts';
-import { SEARCH_TEXTS } from './texts.ts';
 import { splitWords, stem } from './words.ts';
 
-export type Ability = keyof SearchTexts['abilities'];
+export type Ability = keyof SearchWords;
+
+const WORDS = Object.values(
+	import.meta.glob<SearchWords>('../../../languages/*/search-words.ts', { eager: true, import: 'searchWords' })
+);
 
 /** The page that has each ability. `import` is a command, so its result has instructions instead. */
 export const ABILITY_ROUTES: Readonly<Record<Exclude<Ability, 'import'>, Route>> = {
@@ -32,7 +35,7 @@ const stemsOf = (text: string): string =>
 
 /**
  * Returns the abilities that a query asks for, the best first. Every language's words count, because readers mix them.
- * See `asks` in languages/en/search.ts.
+ * languages/en/search-words.ts explains their format.
  */
 export function findAbilities(typed: string): Ability[] {
 	// Keep Chinese apart from the Latin words that it touches, as in "compose文件".
@@ -49,9 +52,8 @@ export function findAbilities(typed: string): Ability[] {
 		const groups = wanted!.split(' + ');
 		return groups.every(hasAny) && !(unwanted && hasAny(unwanted)) ? groups.length : 0;
 	};
-	const languages = Object.values(SEARCH_TEXTS);
-	return (Object.keys(languages[0]!.abilities) as Ability[])
-		.map((id) => ({ id, score: Math.max(...languages.flatMap(({ abilities }) => abilities[id].asks.map(scoreOf))) }))
+	return (Object.keys(WORDS[0]!) as Ability[])
+		.map((id) => ({ id, score: Math.max(...WORDS.flatMap((words) => words[id].map(scoreOf))) }))
 		.filter(({ score }) => score > 0)
 		.sort((a, b) => b.score - a.score)
 		.slice(0, MAX_ABILITIES)
