@@ -161,3 +161,7 @@ export const EXAMPLES: Readonly<Record<ExampleName, Readonly<Record<string, stri
 	voting: { 'voting.yaml': VOTING },
 	traefik: { 'traefik.yaml': TRAEFIK }
 };
+
+/** Returns an example's files for a swarm in which `manager` has the place of mgr1. */
+export const exampleFor = (name: ExampleName, manager: string): Record<string, string> =>
+	Object.fromEntries(Object.entries(EXAMPLES[name]).map(([file, text]) => [file, text.replaceAll('mgr1', manager)]));

@@ -1,4 +1,5 @@
 import type { Recording } from '../../core/world/recording.ts';
+import { isEmbedded } from '../routing/address.ts';
 import { readUiState } from '../work/saving/ui-state.ts';
 import { RECORDINGS } from '../work/saving/lazy.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
@@ -47,6 +48,7 @@ export class Sandboxes {
 		saving.leave(saving.sandboxAutosaver);
 		this.close();
 		const session = app.newSession();
+		session.terminals.offersMachines = () => !isEmbedded && !recording.cluster.classic && !session.isCauseHidden;
 		let storedAs = savedId;
 		const autosaver = saving.createAutosaver(session, savedId, opening.isShared, (id) => {
 			const isCopy = storedAs !== undefined && storedAs !== id;

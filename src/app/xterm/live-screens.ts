@@ -1,3 +1,4 @@
+import { MACHINES_CAN_BE_ADDED, MACHINES_EXIST } from '../../core/sim/machine-notes.ts';
 import { Terminal } from '@xterm/xterm';
 import { CHARACTER_WIDTHS } from './lazy.ts';
 import { Screen } from './screen.ts';
@@ -77,7 +78,8 @@ export class LiveScreens {
 	/**
 	 * Calls `write` as soon as the Unicode addon and translations that the text needs have loaded. Writes stay in order.
 	 */
-	inTurn(text: string, write: (shown: string) => void): void {
+	inTurn(printed: string, write: (shown: string) => void): void {
+		const text = this.listener.offersMachines() ? printed.replaceAll(MACHINES_EXIST, MACHINES_CAN_BE_ADDED) : printed;
 		const { language } = this.look;
 		const awaited = [this.lastWaiting, this.hasWidths ? undefined : this.widths, loadNotesFor(text, language)].filter(
 			(one) => one !== undefined

@@ -29,6 +29,8 @@ export interface ScreenListener {
 	copied(lines: number | undefined): void;
 	/** Handles F2 by typing a token from another terminal. Returns false if there's no token. */
 	insertToken(machine: string): boolean;
+	/** Returns true if the page has a control that adds a machine, to which a note can point. */
+	offersMachines(): boolean;
 }
 
 export interface ScreenAppearance {

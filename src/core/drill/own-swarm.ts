@@ -29,7 +29,7 @@ export function* blueprintOf(world: World, text: string): Process<Blueprint> {
 	const { view } = world;
 	const { era, cluster } = world.recording();
 	const [store, leader] = [view.bestStore(), view.leader()];
-	const members = cluster.machines.flatMap((shape) => {
+	const members = cluster.machines.flatMap(({ added: _, ...shape }) => {
 		const node = store?.nodes.get(view.machine(shape.name).nodeId);
 		return node ? { shape: { ...shape, role: node.role }, node } : [];
 	});

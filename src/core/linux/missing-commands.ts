@@ -1,4 +1,5 @@
 import type { Era } from '../era/era.ts';
+import { MACHINES_EXIST } from '../sim/machine-notes.ts';
 
 interface CommandAdvice {
 	/** Matches the start of the command line. */
@@ -86,8 +87,7 @@ const COMMAND_ADVICE: readonly CommandAdvice[] = [
 	},
 	{
 		pattern: /^(docker-machine|vagrant|multipass|terraform|az|doctl|gcloud|hcloud)( |$)/,
-		advice:
-			"Swarmlab's machines already exist, so skip creating them. To log in to one, use: ssh MACHINE. For its address, use: hostname -I"
+		advice: MACHINES_EXIST
 	},
 	{
 		pattern: /^(yum|yum-config-manager|dnf|rpm|amazon-linux-extras|[gs]etenforce)( |$)/,

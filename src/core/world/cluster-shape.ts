@@ -73,7 +73,7 @@ export interface MachineShape {
 	names?: string[];
 	/** If true, the machine is on the internet rather than the cluster's network, and doesn't join the initial swarm. */
 	outside?: true;
-	/** If true, the machine doesn't join the initial swarm, because a later page of a blog series has added it. */
+	/** If true, the machine doesn't join the initial swarm, because it was added to a sandbox or a post later. */
 	added?: true;
 	/** MTU of the machine's link to the cluster's network, in bytes. */
 	mtu?: number;
@@ -93,6 +93,7 @@ export const MACHINE_KEYS = [
 	'public',
 	'names',
 	'outside',
+	'added',
 	'mtu'
 ] as const;
 const SERVICES = ['consul', 'etcd', 'zookeeper'] as const;

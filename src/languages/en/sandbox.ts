@@ -51,10 +51,51 @@ export const sandbox = {
 		seed: 'Seed',
 		seedText: 'The same seed always gives you the same simulation.',
 		seedError: 'Enter a whole number from 0 to 4294967295.',
+		checkMachines: "Correct the machines' names or memory first.",
 		go: 'Start sandbox',
 		needed: (needed: number, of: number): string => `Quorum: ${needed} of ${of} managers`,
 		preview: (managers: number, workers: number): string =>
 			`${units(managers, 'manager')} and ${units(workers, 'worker')}`
+	},
+	machines: {
+		title: 'Names and memory',
+		hint: 'To copy your own servers, fill in the first row. Empty fields follow the row above.',
+		name: 'Name',
+		memory: 'Memory',
+		manager: (n: number): string => `Manager ${n}`,
+		worker: (n: number): string => `Worker ${n}`,
+		nameOf: (row: string): string => `${row}: name`,
+		memoryOf: (row: string): string => `${row}: memory`,
+		problems: {
+			characters: (): string =>
+				'Start with a letter, and use letters, digits, hyphens and dots, as in srv1 or db-2.example.com.',
+			length: (_: string, most: number): string => `A host name can't have more than ${most} characters.`,
+			reserved: (name: string): string => `"${name}" already means something else in Swarmlab. Choose another name.`,
+			taken: (name: string): string => `Another machine is already called ${name}.`,
+			similar: (name: string): string => `Another machine's name only differs from ${name} in its punctuation.`,
+			memory: (): string => 'Enter a size from 64 MB to 64 TB with its unit, such as 4 GB or 512M.'
+		}
+	},
+	adding: {
+		title: 'Add a machine',
+		text: "The new machine has Docker, but isn't in the swarm. You join it yourself.",
+		add: 'Add',
+		full: (most: number): string => `A sandbox can't have more than ${most} machines.`,
+		checking: 'Checking your earlier commands…',
+		changes: (name: string): string =>
+			`Swarmlab replays your session as if ${name} had always been there. That would change the result of this command, and maybe of later ones:`,
+		otherName: 'If the command uses this name, you can avoid that by choosing another.',
+		anyway: 'Add anyway'
+	},
+	joining: {
+		label: 'How to join the swarm',
+		outside: (machine: string): string => `${machine} isn't in a swarm yet.`,
+		getCommand: (manager: string): string => `To get the command that joins it, run this on ${manager}:`,
+		runOn: (manager: string): string => `Run on ${manager}`,
+		withoutToken: 'To join, run:',
+		noSwarm: 'First create one, on any machine:',
+		noQuorum: 'It can join once the managers have a leader again.',
+		hide: 'Hide this hint'
 	},
 	stored: {
 		title: 'Your last sandboxes',

@@ -50,9 +50,48 @@ export const sandbox: SandboxTexts = {
 		seed: '种子',
 		seedText: '使用相同的种子，模拟过程也会完全相同。',
 		seedError: '输入 0 到 4294967295 之间的整数。',
+		checkMachines: '请先改正机器的名称或内存。',
 		go: '启动沙盒',
 		needed: (needed, of) => `法定人数：${needed}/${of}`,
 		preview: (managers, workers) => `${managers} 个管理节点，${workers} 个工作节点`
+	},
+	machines: {
+		title: '名称和内存',
+		hint: '想照着自己的服务器来配置，填好第一行就行，留空的会跟随上一行。',
+		name: '名称',
+		memory: '内存',
+		manager: (n) => `管理节点 ${n}`,
+		worker: (n) => `工作节点 ${n}`,
+		nameOf: (row) => `${row} 的名称`,
+		memoryOf: (row) => `${row} 的内存`,
+		problems: {
+			characters: () => '名称要以英文字母开头，由字母、数字、连字符和点组成，例如 srv1 或 db-2.example.com。',
+			length: (_, most) => `主机名不能超过 ${most} 个字符。`,
+			reserved: (name) => `“${name}”在 Swarmlab 里另有含义，请换一个名称。`,
+			taken: (name) => `已经有一台机器叫 ${name} 了。`,
+			similar: (name) => `${name} 和另一台机器的名称只有标点不同，请换一个。`,
+			memory: () => '请输入 64 MB 到 64 TB 之间的大小，并带上单位，例如 4 GB 或 512M。'
+		}
+	},
+	adding: {
+		title: '添加机器',
+		text: '新机器已经装好 Docker，但还不在集群里，需要你自己把它加进去。',
+		add: '添加',
+		full: (most) => `一个沙盒最多只能有 ${most} 台机器。`,
+		checking: '正在检查之前的命令…',
+		changes: (name) => `Swarmlab 会重放整个会话，就像 ${name} 一开始就存在一样。下面这条命令的结果会因此改变，之后的命令也可能受影响：`,
+		otherName: '如果这条命令用到了这个名称，换个名称就能避免。',
+		anyway: '仍然添加'
+	},
+	joining: {
+		label: '如何加入集群',
+		outside: (machine) => `${machine} 还没有加入集群。`,
+		getCommand: (manager) => `先在 ${manager} 上获取加入命令：`,
+		runOn: (manager) => `在 ${manager} 上执行`,
+		withoutToken: '要加入集群，请执行：',
+		noSwarm: '先在任意一台机器上创建集群：',
+		noQuorum: '等管理节点重新选出领导者，它才能加入。',
+		hide: '隐藏这条提示'
 	},
 	stored: {
 		title: '最近的沙盒',

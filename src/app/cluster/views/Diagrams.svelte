@@ -23,6 +23,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { MIN_DIAGRAM_HEIGHT } from '../../settings/layout.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
+	import { ADD_MACHINE } from '../../tools/sandbox/lazy.ts';
 	import { TIMELINE_TEXT } from '../time/lazy.ts';
 	import { ContentHeight } from './content-height.svelte.ts';
 	import DiagramBar from './DiagramBar.svelte';
@@ -177,6 +178,19 @@
 		}, DRAWN_MS);
 		return () => clearTimeout(timer);
 	});
+	let machineCount = 0;
+	// Bring an added machine into view. It's the last row, which may be below the panel's edge.
+	$effect(() => {
+		const { machines } = session;
+		const isAdded = machineCount > 0 && machines.length > machineCount && session.terminals.offersMachines();
+		machineCount = machines.length;
+		if (!isAdded) return;
+		const timer = setTimeout(() => {
+			const highlights = highlightsFor([{ kind: 'machine', machine: machines.at(-1)!.name }], session.facts.cluster);
+			scrollToMark(area.querySelector('.focus')!, highlights);
+		}, DRAWN_MS);
+		return () => clearTimeout(timer);
+	});
 </script>
 
 {#snippet machines()}
@@ -273,6 +287,9 @@
 			</div>{/if}
 	</div>
 	<div {@attach foot.observe}>
+		{#if session.terminals.offersMachines()}
+			<div class="adding">{#if ADD_MACHINE.current}<ADD_MACHINE.current.default {session} />{/if}</div>
+		{/if}
 		{#if isDebrief && hasBar && !viewer && drawing && Clues}<Clues {session} diagram={drawing} />{/if}
 	</div>
 	{@render workspace.testShow?.picture()}
@@ -374,6 +391,15 @@
 		background: linear-gradient(transparent, var(--paper) 70%);
 		color: var(--ink-2);
 		pointer-events: none;
+	}
+
+	/* The height is fixed, so that the rows don't move when the button has loaded. */
+	.adding {
+		display: flex;
+		justify-content: center;
+		align-items: center;
+		height: var(--hit);
+		background: var(--paper);
 	}
 
 	.broken {

@@ -57,6 +57,8 @@ export class Terminals {
 	readonly fromButtons = new Set<string>();
 	/** Called with new output that completes a line. */
 	onLines: ((machine: string, text: string) => void) | undefined;
+	/** Returns true if the user can add a machine, and with it a terminal. Only a sandbox on the full page allows that. */
+	offersMachines = (): boolean => false;
 	/** The line being edited at each machine's prompt. */
 	private lines = $state.raw<Readonly<Record<string, EditedLine | undefined>>>({});
 	private machines = $state.raw<readonly string[]>([]);
@@ -78,7 +80,8 @@ export class Terminals {
 				lineChanged: (machine, line) => this.setLine(machine, line),
 				copied: (lines) => (this.copied = { lines }),
 				token: (machine, token) => this.setToken(machine, token),
-				insertToken: (machine) => this.insertToken(machine)
+				insertToken: (machine) => this.insertToken(machine),
+				offersMachines: () => this.offersMachines()
 			},
 			options
 		);

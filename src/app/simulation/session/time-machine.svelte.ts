@@ -326,13 +326,29 @@ export class TimeMachine {
 		this.branches.leave(await this.present());
 		this.branches.enter(branch);
 		if (branch.played) session.notes.played = { ...branch.played };
+		await this.replay(branch);
+	}
+
+	/** Changes every branch in the same way, and replays the current one. Undo and redo go on as before. */
+	rewrite(change: (branch: Branch) => Branch): Promise<void> {
+		return this.enqueue(async () => {
+			await this.seekNow(Infinity);
+			const [current, ...others] = (await this.allBranches()).map(change);
+			this.redoStack = this.redoStack.map(change);
+			this.branches.others = others;
+			this.branches.enter(current!);
+			await this.replay(current!);
+		});
+	}
+
+	private async replay({ recording, clicks }: Branch): Promise<void> {
 		this.isSwitching = true;
 		try {
-			await session.restart(branch.recording, branch.clicks);
+			await this.session.restart(recording, clicks);
 		} finally {
 			this.isSwitching = false;
 		}
-		session.changed();
+		this.session.changed();
 	}
 
 	private async branch(): Promise<void> {

@@ -1,14 +1,17 @@
 <!-- @component The sandbox's start page, which offers empty machines or an example application. -->
 <script lang="ts">
+	import { numberedMachines } from '../../../core/world/cluster-shape.ts';
 	import type { Recording } from '../../../core/world/recording.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
+	import MachineNames from './MachineNames.svelte';
 	import MachineSettings from './MachineSettings.svelte';
 	import MachinesPreview from './MachinesPreview.svelte';
 	import { openStack, type Stack } from './open-stack.ts';
+	import { isValid, readMachines, type MachineFields } from './own-machines.ts';
 	import Sandboxes from './Sandboxes.svelte';
 	import StackChoice from './StackChoice.svelte';
-	import { forStacks, parseWorkers, recordingOf, DEFAULT_CHOICE } from './start-shape.ts';
+	import { forStacks, parseWorkers, recordingOf, DEFAULT_CHOICE, type Choice } from './start-shape.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
 
 	const app = useApp();
@@ -16,8 +19,18 @@
 	let t = $derived(SANDBOX_TEXTS[settings.language].start);
 	let choice = $state({ ...DEFAULT_CHOICE });
 	let workers = $derived(parseWorkers(choice.workersText) ?? 0);
-	let recording = $derived(recordingOf(choice));
-	let stackRecording = $derived(recordingOf(forStacks(choice)));
+	let fields = $state<Record<string, MachineFields>>({});
+	let defaults = $derived(numberedMachines(choice.managers, workers));
+	let own = $derived(readMachines(defaults, fields));
+	let shapes = $derived(own.map(({ shape }) => shape));
+	let recording = $derived(withOwnMachines(choice));
+	let stackRecording = $derived(withOwnMachines(forStacks(choice)));
+
+	function withOwnMachines(chosen: Choice): Recording | undefined {
+		const plain = recordingOf(chosen);
+		if (!plain || chosen.kind !== 'mode') return plain;
+		return own.every(isValid) ? { ...plain, cluster: { ...plain.cluster, machines: shapes } } : undefined;
+	}
 
 	/**
 	 * Starts the sandbox on click or Enter. Prevents the form's submission, because Chromium's autofill would then force
@@ -55,11 +68,16 @@
 				<button class="button primary" onclick={start} disabled={!recording}>
 					{t.go}<Icon name="chevron-right" />
 				</button>
-				<span>{choice.kind === 'mode' ? t.preview(choice.managers, workers) : t.kinds[choice.kind]}</span>
+				<span>
+					{#if choice.kind !== 'mode'}{t.kinds[choice.kind]}
+					{:else}{own.every(isValid) ? t.preview(choice.managers, workers) : t.checkMachines}{/if}
+				</span>
 			</p>
 			<details id="sandbox-settings">
 				<summary><Icon name="chevron-right" size={14} />{t.settings}</summary>
-				<MachineSettings bind:choice />
+				<MachineSettings bind:choice>
+					<MachineNames bind:fields {defaults} machines={own} era={choice.era} />
+				</MachineSettings>
 			</details>
 		</form>
 		<StackChoice disabled={!stackRecording} onchoose={startWith} />
@@ -67,7 +85,7 @@
 	</div>
 
 	<div class="preview">
-		{#if choice.kind === 'mode'}<MachinesPreview managers={choice.managers} {workers} formed={choice.formed} />{/if}
+		{#if choice.kind === 'mode'}<MachinesPreview machines={shapes} formed={choice.formed} />{/if}
 	</div>
 </div>
 

@@ -3,6 +3,7 @@
 	version and the random seed.
 -->
 <script lang="ts">
+	import type { Snippet } from 'svelte';
 	import { classicShape } from '../../../core/world/cluster-shape.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
@@ -19,7 +20,8 @@
 	} from './start-shape.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
 
-	let { choice = $bindable() }: { choice: Choice } = $props();
+	/** `children` has the fields for each machine. */
+	let { choice = $bindable(), children }: { choice: Choice; children: Snippet } = $props();
 	const settings = useSettings();
 	let t = $derived(SANDBOX_TEXTS[settings.language].start);
 	let workers = $derived(parseWorkers(choice.workersText));
@@ -63,6 +65,8 @@
 			{workers === undefined ? t.workersError(MAX_WORKERS) : t.upTo(MAX_WORKERS)}
 		</span>
 	</div>
+
+	{@render children()}
 
 	<div class="pair">
 		<div>

@@ -1,6 +1,6 @@
 <!--
 	@component Suggests what to do in a new sandbox: send visitors, break three things, or try a stack. Hidden once the learner
-	has run a command of their own, and while the editor is open.
+	has run a command of their own, and while the editor is open. An added machine's terminal says how to join instead.
 -->
 <script lang="ts">
 	import { typeCommand } from '../../cluster/faults/type-command.ts';
@@ -12,6 +12,7 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { breakagesFor, typistOf, visitorsCommand } from './breakages.ts';
 	import { EXAMPLE_NAMES } from '../../../common/example-names.ts';
+	import JoinHint from './JoinHint.svelte';
 	import { openStack, type Stack } from './open-stack.ts';
 	import { hasStacks } from './start-shape.ts';
 	import { SANDBOX_TEXTS } from './texts.ts';
@@ -20,7 +21,9 @@
 	const app = useApp();
 	let t = $derived(SANDBOX_TEXTS[app.settings.language].stacks);
 	let words = $derived(SANDBOX_TEXTS[app.settings.language].breaking);
-	let machines = $derived(session.initial?.recording.cluster.machines ?? []);
+	let all = $derived(session.shape?.machines ?? []);
+	let machines = $derived(all.filter(({ added }) => !added));
+	let added = $derived(all.find(({ name, added }) => added && name === session.terminals.shown)?.name);
 	let breakages = $derived(breakagesFor(machines));
 	let visitors = $derived(visitorsCommand(machines));
 	let isUntouched = $derived(session.facts.cluster.commands.length === 0);
@@ -64,7 +67,9 @@
 	}
 </script>
 
-{#if isWanted && !isHidden && !session.files.isOpen}
+{#if added}
+	{#key added}<JoinHint {session} machine={added} />{/key}
+{:else if isWanted && !isHidden && !session.files.isOpen}
 	<section id="suggestions" aria-label={t.suggestions}>
 		<div>
 			{#if starter}

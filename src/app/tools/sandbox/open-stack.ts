@@ -21,7 +21,7 @@ export async function openStack(
 	const t = settings.t.givenFiles;
 	// Open the file picker before the first await, because browsers only allow it right after a click.
 	const own = stack === 'own' ? pickFiles() : undefined;
-	const [{ importFiles: giveFiles, readPickedFiles: readGiven }, { EXAMPLES }] = await Promise.all([
+	const [{ importFiles: giveFiles, readPickedFiles: readGiven }, { exampleFor }] = await Promise.all([
 		FILE_IMPORT.request(),
 		EXAMPLE_FILES.request()
 	]);
@@ -36,7 +36,7 @@ export async function openStack(
 	if (!session || session.stopped) return;
 	const machine = session.facts.cluster.managers()[0] ?? session.terminals.shown;
 	// Keep files that already exist on the machine, because the learner may have edited this example earlier.
-	for (const [name, text] of Object.entries(stack === 'own' ? {} : EXAMPLES[stack]))
+	for (const [name, text] of Object.entries(stack === 'own' ? {} : exampleFor(stack, machine)))
 		files.push(new File([(await session.files.read(machine, name)) ?? text], name));
 	session.terminals.show(machine);
 	const problem = await giveFiles(session, machine, files, t);

@@ -1,10 +1,12 @@
 import { isSameLocation, withWholeFiles } from '../../world/file-inputs.ts';
+import type { ClusterView } from '../../view/cluster.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { World } from '../../world/world.ts';
 import { shellQuote } from '../../formats/shell-quote.ts';
 import { changeOf, type Edit } from '../files/describe-edit.ts';
 import { trackEditor } from '../files/track-editor.ts';
 import type { Action } from '../lesson-types.ts';
+import { clusterYaml, withLessonNames } from './draft-machines.ts';
 import { skeleton, type SkeletonStep } from './skeleton.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';
 import { suggestGoals, type GoalTexts } from './suggest.ts';
@@ -55,15 +57,18 @@ export function recordedLesson(recording: Recording, world: World, texts: Record
 			recorded.push(recordAction({ type: 'command', node: file.machine, text: `chmod +x ${shellQuote(file.path)}` }));
 	}
 	const editors = new Map<RecordedAction, ReturnType<typeof trackEditor>>();
+	/** The commands as they were typed. */
+	const lines = new Map<RecordedAction, string>();
 	sim.trace.listen((event) => {
 		if (event.type === 'fault') {
 			recorded.push(recordAction({ type: 'fault', text: event.text }));
 		} else if (event.type === 'command' && !event.line.startsWith('fault ')) {
-			recorded.push(recordAction({ type: 'command', node: event.where, text: event.line }));
+			recorded.push(recordAction({ type: 'command', node: event.where, text: withTokenPlaceholders(event.line, view) }));
+			lines.set(recorded.at(-1)!, event.line);
 			editors.set(recorded.at(-1)!, trackEditor(world, event.where, event.line));
 		} else if (event.type === 'command.end') {
 			const ended = recorded.findLast(
-				({ action }) => action.type === 'command' && action.node === event.where && action.text === event.line
+				(one) => one.action.type === 'command' && one.action.node === event.where && lines.get(one) === event.line
 			);
 			if (!ended) return;
 			ended.endedAt = sim.now;
@@ -102,15 +107,24 @@ export function recordedLesson(recording: Recording, world: World, texts: Record
 		}
 	);
 	const { title, summary } = texts;
-	return skeleton({
+	const draft = skeleton({
 		title,
 		summary,
 		source: 'sandbox',
 		minutes: 10,
 		era: recording.era,
-		cluster: shapeYaml(recording),
+		cluster: clusterYaml(recording),
 		steps
 	});
+	return withLessonNames(draft, recording.cluster);
+}
+
+/** Replaces the swarm's join tokens, because a lesson's swarm may have others. */
+function withTokenPlaceholders(line: string, view: ClusterView): string {
+	const swarm = view.bestStore()?.swarm;
+	return line.replace(/SWMTKN-[\w-]+/g, (token) =>
+		token === swarm?.workerToken ? '{{worker-token}}' : token === swarm?.managerToken ? '{{manager-token}}' : token
+	);
 }
 
 /** Converts a file edit to a diff action. Falls back to a command that writes the whole file. */
@@ -146,14 +160,4 @@ function groupIntoSteps(
 		}
 	});
 	return steps;
-}
-
-function shapeYaml({ cluster, seed }: Recording): string {
-	const { machines, formed } = cluster;
-	const count = (role: 'manager' | 'worker'): number => machines.filter((machine) => machine.role === role).length;
-	const isNumbered = machines.every(({ name }) => /^(mgr|wrk)\d+$/.test(name));
-	if (isNumbered)
-		return `{ managers: ${count('manager')}, workers: ${count('worker')}${formed ? '' : ', formed: false'}, seed: ${seed} }`;
-	const named = machines.map(({ name, host }) => `${name}: ${host}`).join(', ');
-	return `{ machines: { ${named} }, network: "${cluster.network}"${formed ? ', formed: true' : ''}, seed: ${seed} }`;
 }

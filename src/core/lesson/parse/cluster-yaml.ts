@@ -22,6 +22,7 @@ const EXPECTED: Readonly<Record<string, string>> = {
 	role: 'manager or worker, and the first machine is always a manager',
 	installed: 'false, or a version of Docker in quotes, such as "28.2"',
 	outside: 'true or false',
+	added: 'true or false, and the first machine is never added',
 	public: "a public address that no other machine has, such as 203.0.113.11, on a machine that isn't `outside`",
 	names: 'a list of domain names, such as [shop.example.com], on a machine with a `public` address',
 	mtu: 'a number from 576 to 9216'
@@ -56,7 +57,9 @@ export function clusterShape(yaml: Record<string, unknown>, fail: (problem: stri
 				if (extras.public && taken.has(extras.public)) wrong('public');
 				taken.add(extras.public);
 				const role = (['manager', usual] as const).find((one) => one === (fields['role'] ?? usual)) ?? wrong('role');
-				return { name, role, host: Number(fields['host'] ?? i + 1), ...extras };
+				const { added = false } = fields;
+				if (added !== false && (added !== true || i === 0)) wrong('added');
+				return { name, role, host: Number(fields['host'] ?? i + 1), ...extras, ...(added === true && { added }) };
 			}
 		);
 		const { classic } = yaml;

@@ -18,8 +18,10 @@ import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../../core/lesson/run/player.ts';
 import { recordedLesson } from '../../../../core/lesson/draft/record.ts';
 import { WorldMachines } from '../../../../core/lesson/run/world-machines.ts';
+import type { MachineShape } from '../../../../core/world/cluster-shape.ts';
 import type { Recording } from '../../../../core/world/recording.ts';
 import { drillModule } from '../../../../core/world/swarmlab-program.ts';
+import { tryAdding } from '../../../../core/world/try-adding.ts';
 import { World } from '../../../../core/world/world.ts';
 import type { Authoring } from '../../../../languages/en/authoring.ts';
 import { folderOf, type Language } from '../../../../core/locale/languages.ts';
@@ -78,6 +80,8 @@ const TOOLS = {
 		const { outcome: _, ...recording } = world.recording();
 		return recording;
 	},
+	/** Finds out whether a recording turns out the same with one more machine. */
+	tryAdding: (recording: Recording, machine: MachineShape) => tryAdding(recording, machine, (of) => new World(of)),
 	/** Continues this worker's fire drill until there is progress to report. */
 	drillOn: async (request: DrillRequest): Promise<DrillUpdate> =>
 		(await withRetry(() => import('./drilling.ts'))).drillOn(request),
