@@ -15,7 +15,7 @@ export interface AddingTrial {
 
 interface Replay {
 	events: { t: number; summary: string; action: string }[];
-	/** What each Tab printed, by its index among the inputs. */
+	/** What each Tab inserted, by its index among the inputs. */
 	completions: Map<number, string>;
 }
 
@@ -30,19 +30,17 @@ export function tryAdding(recording: Recording, machine: MachineShape, create: (
 	const inputs = [...recording.inputs];
 	for (;;) {
 		const after = replay(create(grown), inputs, end, machine.name);
-		const tab = [...after.completions].find(([index, text]) => inserted(text) !== inserted(before.completions.get(index)));
-		const input = tab && inputs[tab[0]];
+		const [index = -1, text] =
+			[...before.completions].find(([at, was]) => (after.completions.get(at) ?? was) !== was) ?? [];
+		const input = inputs[index];
 		if (input?.type !== 'key') {
 			const changed = firstChange(before, after);
 			return { inputs, ...(changed !== undefined && { changed }) };
 		}
 		// Ctrl+G changes nothing, so it takes the place of a Tab that didn't insert anything.
-		inputs[tab![0]] = { ...input, data: inserted(before.completions.get(tab![0])) || '\x07' };
+		inputs[index] = { ...input, data: text || '\x07' };
 	}
 }
-
-/** Returns the text that a Tab added to the line, or '' if it only rang the bell or listed the choices. */
-const inserted = (printed = ''): string => (printed.includes('\n') ? '' : printed.replace(/\x1b\[[\d;?]*\w|\p{Cc}/gu, ''));
 
 function replay(world: World, inputs: readonly Input[], end: number, added: string): Replay {
 	const { sim } = world;
@@ -58,28 +56,20 @@ function replay(world: World, inputs: readonly Input[], end: number, added: stri
 		const detail = event.type === 'command.end' ? `${event.line} ${event.code}` : '';
 		found.events.push({ t: event.t, summary: `${event.type} ${where} ${detail}`, action });
 	});
-	for (const [index, input] of inputs.entries()) {
-		if (input.type === 'key' && input.data === '\t') watchTab(world, input, (text) => found.completions.set(index, text));
-		else world.plan(input);
-	}
+	const cursors = new Map<object, number>();
+	sim.typingObserver = {
+		edited(editor, { key, text, cursor }) {
+			const last = world.inputs.at(-1);
+			if (key === 'tab' && last?.type === 'key' && last.data === '\t')
+				found.completions.set(world.inputs.length - 1, text.slice(cursors.get(editor), cursor));
+			cursors.set(editor, cursor);
+		},
+		entered() {},
+		read() {}
+	};
+	for (const input of inputs) world.plan(input);
 	sim.runUntil(end);
 	return found;
-}
-
-/** Schedules a Tab, and reports what it prints at once. Machines' names are completed without a delay. */
-function watchTab(world: World, input: Input & { type: 'key' }, report: (printed: string) => void): void {
-	let printed = '';
-	let stop = (): void => {};
-	world.sim.atEnd(input.t, () => {
-		stop = world.terminal(input.machine).onOutput((text) => (printed += text));
-		// The terminal has just handed over its first prompt.
-		printed = '';
-	});
-	world.plan(input);
-	world.sim.atEnd(input.t, () => {
-		stop();
-		report(printed);
-	});
 }
 
 function firstChange({ events: before }: Replay, { events: after }: Replay): string | undefined {

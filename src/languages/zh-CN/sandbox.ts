@@ -79,7 +79,8 @@ export const sandbox: SandboxTexts = {
 		add: '添加',
 		full: (most) => `一个沙盒最多只能有 ${most} 台机器。`,
 		checking: '正在检查之前的命令…',
-		changes: (name) => `Swarmlab 会重放整个会话，就像 ${name} 一开始就存在一样。下面这条命令的结果会因此改变，之后的命令也可能受影响：`,
+		changes: (name) =>
+			`Swarmlab 会重放整个会话，就像 ${name} 一开始就存在一样。下面这条命令的结果会因此改变，之后的命令也可能受影响：`,
 		otherName: '如果这条命令用到了这个名称，换个名称就能避免。',
 		anyway: '仍然添加'
 	},

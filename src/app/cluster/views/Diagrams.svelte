@@ -287,8 +287,11 @@
 			</div>{/if}
 	</div>
 	<div {@attach foot.observe}>
-		{#if session.terminals.offersMachines()}
-			<div class="adding">{#if ADD_MACHINE.current}<ADD_MACHINE.current.default {session} />{/if}</div>
+		<!-- A phone's strip has no height to spare, so there the button waits until the diagram is enlarged. -->
+		{#if session.terminals.offersMachines() && hasBar}
+			<div class="adding">
+				{#if ADD_MACHINE.current}<ADD_MACHINE.current.default {session} />{/if}
+			</div>
 		{/if}
 		{#if isDebrief && hasBar && !viewer && drawing && Clues}<Clues {session} diagram={drawing} />{/if}
 	</div>

@@ -16,7 +16,9 @@
 	/** What to run next, and on which machine. */
 	let next = $derived.by((): { text: string; command?: string; on?: string } | undefined => {
 		const { cluster } = session.facts;
-		const hasTried = cluster.commands.some((one) => one.machine === machine && /\bswarm (join|init)\b(?!-)/.test(one.line));
+		const hasTried = cluster.commands.some(
+			(one) => one.machine === machine && /\bswarm (join|init)\b(?!-)/.test(one.line)
+		);
 		if (hasTried || cluster.machines.get(machine)?.nodeId || session.terminals.offeredToken(machine)) return undefined;
 		if (cluster.managers().length === 0) return { text: t.noSwarm, command: 'docker swarm init' };
 		const reachable = reachableManagers(cluster);

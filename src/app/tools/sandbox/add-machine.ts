@@ -10,7 +10,7 @@ import { MANAGER_COUNTS, MAX_WORKERS } from './start-shape.ts';
 /** As many machines as the set-up allows. */
 export const MAX_MACHINES = Math.max(...MANAGER_COUNTS) + MAX_WORKERS;
 /** The number of trace events of a machine's boot. Every later event's sequence number grows by it. */
-const BOOT_EVENTS = 1;
+const BOOT_EVENTS = 2;
 /** The addresses above this one are left to the router, the browser and the visitors. */
 const LAST_HOST = 250;
 
@@ -39,7 +39,8 @@ export async function planAddition(
 	const isFree = (): boolean =>
 		cluster.machines.every(({ host }) => host !== machine.host) &&
 		!new RegExp(`${addressOf(cluster, machine).replaceAll('.', '\\.')}(?!\\d)`).test(everything);
-	for (let tries = 0; tries < LAST_HOST && !isFree(); tries++) machine.host = Math.max(2, (machine.host + 1) % LAST_HOST);
+	for (let tries = 0; tries < LAST_HOST && !isFree(); tries++)
+		machine.host = Math.max(2, (machine.host + 1) % LAST_HOST);
 
 	const addition: Addition = { machine, replaced: [], changed: undefined };
 	for (const [i, branch] of branches.entries()) {
@@ -76,7 +77,9 @@ const isSame = (one: Input | undefined, other: Input): boolean => JSON.stringify
 function textOf({ recording, moments }: Branch, first: number): string {
 	const inputs = recording.inputs.slice(first);
 	const lines = moments.filter(({ t }) => t >= (inputs[0]?.t ?? Infinity)).map(({ text }) => text);
-	const typed = inputs.map((input) => (input.type === 'key' ? input.data : input.type === 'size' ? '' : JSON.stringify(input)));
+	const typed = inputs.map((input) =>
+		input.type === 'key' ? input.data : input.type === 'size' ? '' : JSON.stringify(input)
+	);
 	return [...lines, typed.join('')].join('\n');
 }
 
@@ -84,5 +87,7 @@ function textOf({ recording, moments }: Branch, first: number): string {
 function mayFind({ name }: MachineShape, text: string): boolean {
 	const completesNames = text.includes('\t') && /\b(fault|ssh|scp)\b/.test(text);
 	// A loop or a script can put the name together, or read it from /etc/hosts.
-	return completesNames || text.toLowerCase().includes(name.toLowerCase()) || /\b(partition|hosts|for \w+ in)\b/.test(text);
+	return (
+		completesNames || text.toLowerCase().includes(name.toLowerCase()) || /\b(partition|hosts|for \w+ in)\b/.test(text)
+	);
 }

@@ -63,7 +63,9 @@ export function recordedLesson(recording: Recording, world: World, texts: Record
 		if (event.type === 'fault') {
 			recorded.push(recordAction({ type: 'fault', text: event.text }));
 		} else if (event.type === 'command' && !event.line.startsWith('fault ')) {
-			recorded.push(recordAction({ type: 'command', node: event.where, text: withTokenPlaceholders(event.line, view) }));
+			recorded.push(
+				recordAction({ type: 'command', node: event.where, text: withTokenPlaceholders(event.line, view) })
+			);
 			lines.set(recorded.at(-1)!, event.line);
 			editors.set(recorded.at(-1)!, trackEditor(world, event.where, event.line));
 		} else if (event.type === 'command.end') {

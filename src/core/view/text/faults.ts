@@ -1,9 +1,11 @@
 /**
- * Splits a pair such as 'mgr1-mgr2' into two machine names. If the names contain hyphens, splits at the middle hyphen.
+ * Splits a pair such as 'mgr1-mgr2' into two machine names. If the names contain hyphens, splits at the middle hyphen,
+ * or at the one before it if that would cut off a number, as in 'manager-worker-1'.
  */
 export function machinesOf(pair: string): [string, string] {
 	const parts = pair.split('-');
-	const middle = Math.ceil(parts.length / 2);
+	let middle = Math.ceil(parts.length / 2);
+	if (parts.length % 2 === 1 && /^\d+$/.test(parts[middle] ?? '')) middle--;
 	return [parts.slice(0, middle).join('-'), parts.slice(middle).join('-')];
 }
 

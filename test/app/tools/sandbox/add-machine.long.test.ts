@@ -6,7 +6,7 @@ import { cleanedSessions } from '../../../../src/app/simulation/worker/tools/cle
 import { addMachine, planAddition } from '../../../../src/app/tools/sandbox/add-machine.ts';
 import { breakagesFor } from '../../../../src/app/tools/sandbox/breakages.ts';
 import { readMachines } from '../../../../src/app/tools/sandbox/own-machines.ts';
-import { DEFAULT_CHOICE, recordingOf } from '../../../../src/app/tools/sandbox/start-shape.ts';
+import { DEFAULT_CHOICE, recordingOf, SANDBOX_ERAS } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 import { exampleFor } from '../../../../src/common/example-stacks.ts';
 import { blueprintOf } from '../../../../src/core/drill/own-swarm.ts';
@@ -39,11 +39,11 @@ function run(world: World, machine: string, command: string): string {
 }
 
 /** Types lines on the first machine. Each Tab is a key of its own, as in a browser. */
-function typed(lines: readonly string[], from = sandbox()): Recording {
-	const world = new World(from);
+function typed(lines: readonly string[]): Recording {
+	const world = new World(sandbox());
 	for (const line of lines) {
 		for (const keys of `${line}\r`.split(/(\t)/).filter(Boolean)) {
-			world.terminal(from.cluster.machines[0]!.name).input(keys);
+			world.terminal('srv1').input(keys);
 			world.sim.runUntil(world.sim.now + 100);
 		}
 		world.sim.runUntil(world.sim.now + 5000);
@@ -73,18 +73,24 @@ describe('earlier inputs', () => {
 	);
 
 	it('keep what Tab has completed', () => {
-		const from = recordingOf({ ...DEFAULT_CHOICE, managers: 1, workersText: '1' })!;
-		const recording = typed(['fault power off w\t', 'fault power on w\t'], from);
-		const trial = tryAdding(recording, { name: 'wrk2', role: 'worker', host: 3 }, create);
+		const recording = typed(['fault power off s\t2', 'fault power on s\t2']);
+		const trial = tryAdding(recording, { ...SRV4, name: 'db' }, create);
 		expect(trial.changed).toBeUndefined();
 		expect(trial.inputs).not.toEqual(recording.inputs);
 	});
 });
 
+it.each(SANDBOX_ERAS)('a machine with Docker %s boots with the two events that branches are moved by', (era) => {
+	const plain = recordingOf({ ...DEFAULT_CHOICE, era, formed: false })!;
+	expect(new World(withMachines(plain, [SRV4])).sim.trace.count - new World(plain).sim.trace.count).toBe(2);
+});
+
 it('keeps the terminals, editor, branches and redo, and skips an address that has been tried', async () => {
 	const { session, printed } = openSession(localSource());
 	const { time } = session;
-	await session.start(typed(['ping -c 1 -W 1 10.0.0.4', 'docker swarm join-token worker', 'docker node ls', 'echo undone']));
+	await session.start(
+		typed(['ping -c 1 -W 1 10.0.0.4', 'docker swarm join-token worker', 'docker node ls', 'echo undone'])
+	);
 	await time.undo();
 	session.playback.pause();
 	session.files.open('srv2', '/etc/hostname');
@@ -133,7 +139,7 @@ describe('machines with names of their own', () => {
 		const world = grown();
 		run(world, FIRST, `docker node update --availability drain ${NEW}`);
 		const recording = world.recording();
-		const titles = { title: 'Sandbox', steps: {} };
+		const titles = { title: 'Sandbox', summary: '', steps: {} };
 		const script = exportSession(recording, create, 'sh', titles);
 		expect(script.match(new RegExp(`^run ${NEW} .*swarm join .*`, 'gm'))).toEqual([
 			expect.stringContaining('$worker_token $address_Srv1_Example_com:2377')
@@ -162,6 +168,12 @@ describe('machines with names of their own', () => {
 		for (const { fault } of breakagesFor(recording.cluster.machines)) expect(world.fault(fault)).toEqual({});
 	});
 
+	it('have their cut link listed, even if only one of them has a hyphen', () => {
+		const world = new World(withMachines(sandbox(), [{ ...SRV4, name: 'worker-1' }]));
+		run(world, 'srv1', 'fault cut srv1-worker-1');
+		expect(world.view.faults.links).toMatchObject([{ a: 'srv1', b: 'worker-1' }]);
+	});
+
 	it.each(['wordpress', 'voting'] as const)("run the example %s, whose passwords aren't the user's", (name) => {
 		const world = new World(sandbox(FIRST));
 		const files = Object.entries(exampleFor(name, FIRST)).map(([name, text]) => ({ name, text }));
@@ -169,7 +181,10 @@ describe('machines with names of their own', () => {
 		run(world, FIRST, `${stackCommand(files)!}; sleep 60`);
 		expect(run(world, FIRST, 'docker service ls')).not.toMatch(/ 0\//);
 		let page = '';
-		world.browse({ url: /http:\S+\w/.exec(files[0]!.text)![0], method: 'GET', body: '' }, (result) => (page = JSON.stringify(result)));
+		world.browse(
+			{ url: /http:\S+\w/.exec(files[0]!.text)![0], method: 'GET', body: '' },
+			(result) => (page = JSON.stringify(result))
+		);
 		world.sim.runUntil(world.sim.now + 2000);
 		expect(page).toMatch(/install\.php|Cats/);
 		expect(cleanedSessions([{ recording: world.recording() }], []).values).toEqual([]);

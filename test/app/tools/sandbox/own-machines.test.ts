@@ -9,7 +9,8 @@ it('reads memory as people have it', () => {
 	for (const text of ['4g', '4 GB', '4096M', '4,096 MB', ' 4Gi ', '４ＧＢ', '4194304 kB', '4294967296'])
 		expect(parseMemory(text), text).toBe(4 * GIB);
 	for (const text of ['7.6GiB', '7,6 GiB']) expect(parseMemory(text), text).toBe(Math.round(7.6 * GIB));
-	for (const text of ['', '4', '4096', '0g', '-1g', '4 gallons', '999t']) expect(parseMemory(text), text).toBeUndefined();
+	for (const text of ['', '4', '4096', '0g', '-1g', '4 gallons', '999t'])
+		expect(parseMemory(text), text).toBeUndefined();
 });
 
 it.each([
