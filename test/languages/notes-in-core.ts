@@ -57,7 +57,7 @@ function notesAt(node: ts.Node, path: string, nodes: readonly ts.Node[]): string
 	if (file === 'ignored-options.ts' && ts.isArrayLiteralExpression(node) && node.elements.length === 3)
 		return textsOf(node.elements[1]!, nodes).map(ignored);
 	if (
-		['missing-commands.ts', 'network-options.ts'].includes(file) &&
+		['machine-notes.ts', 'missing-commands.ts', 'network-options.ts'].includes(file) &&
 		(ts.isStringLiteralLike(node) || ts.isTemplateExpression(node))
 	)
 		return textsOf(node, nodes).filter((text) => text.startsWith('Swarmlab'));

@@ -249,7 +249,7 @@ const sentences = {
 	"Swarmlab's machines already exist, so skip creating them. To log in to one, use: ssh MACHINE. For its address, use: hostname -I":
 		'Swarmlab 的机器已经建好了，可以跳过创建这一步。登录一台机器：ssh MACHINE。查看它的地址：hostname -I',
 	'Swarmlab has its own way to create a machine: choose "Add a machine" below the diagram (on a phone, enlarge it first). To log in to one, use: ssh MACHINE. For its address, use: hostname -I':
-		'Swarmlab 里要新建机器，请点击图示下方的“添加机器”（手机上要先放大图示）。登录一台机器：ssh MACHINE。查看它的地址：hostname -I',
+		'Swarmlab 里要新建机器，可以点击图示下方的“添加机器”（手机上要先放大图示）。登录一台机器：ssh MACHINE。查看它的地址：hostname -I',
 	"Swarmlab doesn't have Red Hat's tools or SELinux. If docker version works, skip this step. Otherwise, follow the steps for Debian.":
 		'Swarmlab 没有 Red Hat 系的工具，也没有 SELinux。如果 docker version 能运行，就跳过这一步；否则按 Debian 的步骤来做。',
 	"Swarmlab can't build from the real internet. Download the files on your computer, drop their folder on this terminal, and use its path.":

@@ -50,7 +50,7 @@ export const sandbox: SandboxTexts = {
 		seed: '种子',
 		seedText: '使用相同的种子，模拟过程也会完全相同。',
 		seedError: '输入 0 到 4294967295 之间的整数。',
-		checkMachines: '请先改正机器的名称或内存。',
+		checkMachines: '先改正机器的名称或内存。',
 		go: '启动沙盒',
 		needed: (needed, of) => `法定人数：${needed}/${of}`,
 		preview: (managers, workers) => `${managers} 个管理节点，${workers} 个工作节点`
@@ -67,10 +67,10 @@ export const sandbox: SandboxTexts = {
 		problems: {
 			characters: () => '名称要以英文字母开头，由字母、数字、连字符和点组成，例如 srv1 或 db-2.example.com。',
 			length: (_, most) => `主机名不能超过 ${most} 个字符。`,
-			reserved: (name) => `“${name}”在 Swarmlab 里另有含义，请换一个名称。`,
+			reserved: (name) => `“${name}”在 Swarmlab 里另有含义，换一个名称吧。`,
 			taken: (name) => `已经有一台机器叫 ${name} 了。`,
-			similar: (name) => `${name} 和另一台机器的名称只有标点不同，请换一个。`,
-			memory: () => '请输入 64 MB 到 64 TB 之间的大小，并带上单位，例如 4 GB 或 512M。'
+			similar: (name) => `${name} 和另一台机器的名称只有标点不同，需要换一个。`,
+			memory: () => '输入 64 MB 到 64 TB 之间的大小，并带上单位，例如 4 GB 或 512M。'
 		}
 	},
 	adding: {
@@ -89,7 +89,7 @@ export const sandbox: SandboxTexts = {
 		outside: (machine) => `${machine} 还没有加入集群。`,
 		getCommand: (manager) => `先在 ${manager} 上获取加入命令：`,
 		runOn: (manager) => `在 ${manager} 上执行`,
-		withoutToken: '要加入集群，请执行：',
+		withoutToken: '要加入集群，执行：',
 		noSwarm: '先在任意一台机器上创建集群：',
 		noQuorum: '等管理节点重新选出领导者，它才能加入。',
 		hide: '隐藏这条提示'
