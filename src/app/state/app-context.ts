@@ -17,6 +17,7 @@ export interface LazyViews {
 	/** Returns the modules that must be loaded before a page can be shown. */
 	ofPage(page: Route['page']): readonly Lazy<object>[];
 	ofLesson(lesson: Lesson, step: number): readonly Lazy<object>[];
+	readonly addMachine: Lazy<{ default: Component<{ session: Session }> }>;
 	readonly classwork: Lazy<Classwork>;
 	readonly drill: Lazy<{ drillState: { readonly file: { text: string }; edit(text: string, name: string): void } }>;
 	readonly watch: Lazy<{ openWatch(app: AppState, id: string, step: string, isWanted: () => boolean): Promise<void> }>;

@@ -23,7 +23,6 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { MIN_DIAGRAM_HEIGHT } from '../../settings/layout.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
-	import { ADD_MACHINE } from '../../tools/sandbox/lazy.ts';
 	import { TIMELINE_TEXT } from '../time/lazy.ts';
 	import { ContentHeight } from './content-height.svelte.ts';
 	import DiagramBar from './DiagramBar.svelte';
@@ -50,7 +49,7 @@
 	}
 
 	let { session, room, isStage = false, hasBar = true, Clues, onmachine }: Props = $props();
-	const { settings, workspace, lessonNav } = useApp();
+	const { settings, workspace, lessonNav, views } = useApp();
 	let hasFaults = $derived(!session.isCauseHidden && isBroken(session.facts.cluster));
 	let isDebrief = $derived(
 		session.phase === 'live' && session.initial?.lesson?.incident !== undefined && !session.isCauseHidden
@@ -290,7 +289,7 @@
 		<!-- A phone's strip has no height to spare, so there the button waits until the diagram is enlarged. -->
 		{#if session.terminals.offersMachines() && hasBar}
 			<div class="adding">
-				{#if ADD_MACHINE.current}<ADD_MACHINE.current.default {session} />{/if}
+				{#if views.addMachine.current}<views.addMachine.current.default {session} />{/if}
 			</div>
 		{/if}
 		{#if isDebrief && hasBar && !viewer && drawing && Clues}<Clues {session} diagram={drawing} />{/if}

@@ -27,6 +27,7 @@ export const KEYS_TEXTS = byLanguage(
 );
 
 export const VIEWS: LazyViews = {
+	addMachine: new Lazy(() => import('../../tools/sandbox/AddMachine.svelte')),
 	classwork: new Lazy(() => import('../../class/learner/classwork.ts')),
 	watch: WATCH,
 	drill: new Lazy(() => import('../../tools/drill/drill-state.svelte.ts')),
