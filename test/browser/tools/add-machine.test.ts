@@ -97,7 +97,9 @@ it('warns on a phone that an earlier command would find the machine', async () =
 	await page.tap('dialog .primary');
 	await page.waitForSelector('#join-hint');
 	expect(await screen(page, 'mgr1')).toContain('resolve');
-	await expect.poll(() => page.locator('.focus [data-machine="Spare.example.com"]').first().isVisible()).toBe(true);
+	const row = page.locator('.focus [data-machine="Spare.example.com"]').first();
+	const view = (await page.locator('.focus').boundingBox())!;
+	await expect.poll(async () => (await row.boundingBox())?.y).toBeLessThan(view.y + view.height - 10);
 	await picture(page, 'add-machine-phone-added');
 	await page.tap('#join-hint .button');
 	await page.waitForSelector('#join-hint', { state: 'detached' });
