@@ -49,7 +49,7 @@
 	}
 
 	let { session, room, isStage = false, hasBar = true, Clues, onmachine }: Props = $props();
-	const { settings, workspace, lessonNav } = useApp();
+	const { settings, workspace, lessonNav, views } = useApp();
 	let hasFaults = $derived(!session.isCauseHidden && isBroken(session.facts.cluster));
 	let isDebrief = $derived(
 		session.phase === 'live' && session.initial?.lesson?.incident !== undefined && !session.isCauseHidden
@@ -177,6 +177,19 @@
 		}, DRAWN_MS);
 		return () => clearTimeout(timer);
 	});
+	let machineCount = 0;
+	// Bring an added machine into view. It's the last row, which may be below the panel's edge.
+	$effect(() => {
+		const { machines } = session;
+		const isAdded = machineCount > 0 && machines.length > machineCount && session.terminals.offersMachines();
+		machineCount = machines.length;
+		if (!isAdded) return;
+		const timer = setTimeout(() => {
+			const highlights = highlightsFor([{ kind: 'machine', machine: machines.at(-1)!.name }], session.facts.cluster);
+			scrollToMark(area.querySelector('.focus')!, highlights);
+		}, DRAWN_MS);
+		return () => clearTimeout(timer);
+	});
 </script>
 
 {#snippet machines()}
@@ -273,6 +286,12 @@
 			</div>{/if}
 	</div>
 	<div {@attach foot.observe}>
+		<!-- A phone's strip has no height to spare, so there the button waits until the diagram is enlarged. -->
+		{#if session.terminals.offersMachines() && hasBar}
+			<div class="adding">
+				{#if views.addMachine.current}<views.addMachine.current.default {session} />{/if}
+			</div>
+		{/if}
 		{#if isDebrief && hasBar && !viewer && drawing && Clues}<Clues {session} diagram={drawing} />{/if}
 	</div>
 	{@render workspace.testShow?.picture()}
@@ -374,6 +393,15 @@
 		background: linear-gradient(transparent, var(--paper) 70%);
 		color: var(--ink-2);
 		pointer-events: none;
+	}
+
+	/* The height is fixed, so that the rows don't move when the button has loaded. */
+	.adding {
+		display: flex;
+		justify-content: center;
+		align-items: center;
+		height: var(--hit);
+		background: var(--paper);
 	}
 
 	.broken {
