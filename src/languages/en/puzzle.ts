@@ -6,7 +6,7 @@ import { count, listSome } from './cluster/phrases.ts';
 const goals: Wording<PuzzleGoal> = {
 	data: ({ service }) => `\`${service}\` has its data back`,
 	quorum: () => 'The managers have a quorum',
-	port: ({ port, service }) => `\`${service}\` answers on port ${port}`,
+	port: ({ port, service }) => `\`${service}\` answers on port ${port} without errors`,
 	replicas: ({ service, count: n, image }) => `\`${service}\` is running ${count(n, 'replica')} of \`${image}\``,
 	node: ({ machine }) => `\`${machine}\` is ready, and can take tasks`
 };

@@ -5,7 +5,7 @@ export const puzzle: PuzzleTexts = {
 	goals: {
 		data: ({ service }) => `\`${service}\` 找回了原来的数据`,
 		quorum: () => '管理节点达到法定人数',
-		port: ({ port, service }) => `通过 ${port} 端口能访问 \`${service}\``,
+		port: ({ port, service }) => `通过 ${port} 端口能正常访问 \`${service}\``,
 		replicas: ({ service, count, image }) => `\`${service}\` 有 ${count} 个 \`${image}\` 副本在运行`,
 		node: ({ machine }) => `\`${machine}\` 已就绪，可以接收任务`
 	},

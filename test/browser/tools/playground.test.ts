@@ -84,7 +84,7 @@ it('shares a puzzle whose history is hidden until its fix holds, also after a re
 	const page = await site.open(new URL(link).hash);
 	await waitForSession(page);
 	expect(await textOf(page, '#lesson h2')).toBe(SYMPTOM);
-	expect(await textOf(page, '#goals')).toMatch(/^[^\n]*\s*web answers on port 8080$/);
+	expect(await textOf(page, '#goals')).toMatch(/^[^\n]*\s*web answers on port 8080 without errors$/);
 	expect(await page.locator('.page > .note').count()).toBe(0);
 	await press(page, puzzle.fixed);
 	await expect.poll(() => textOf(page, '#goals')).toContain(puzzle.shortfalls.stopped({ kind: 'stopped' }));

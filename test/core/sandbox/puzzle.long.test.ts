@@ -56,7 +56,7 @@ test("a port is only a goal if it has answered, and another program on it doesn'
 	box.run('docker service update -q --publish-rm 80 --publish-add 8080:81 web');
 	for (let i = 0; i < 12; i++) box.run('docker service ls; sleep 5');
 	const { goals, puzzle } = share(box);
-	expect(goals).toEqual(['`web` answers on port 8080']);
+	expect(goals).toEqual(['`web` answers on port 8080 without errors']);
 	expect(attempt(puzzle)).toEqual(['silent']);
 	expect(attempt(puzzle, 'docker service rollback -d web')).toEqual([undefined]);
 	expect(attempt(puzzle, 'docker service rm web', WEB)).toEqual([undefined]);
