@@ -9,6 +9,7 @@ import { isRemoteLesson } from '../routing/remote-lesson.ts';
 import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import { replayNote } from '../work/saving/replay-note.ts';
 import type { AppState } from './app-state.svelte.ts';
+import { actionTimes } from '../simulation/session/shared-actions.ts';
 import type { HashedRecording } from '../simulation/worker/protocol.ts';
 import { LessonChangedError, LessonMissingError, unpackSession, type SharedSession } from '../work/links/link-data.ts';
 import { LinkError, MAX_MEGABYTES, readLink } from '../work/links/link.ts';
@@ -74,12 +75,13 @@ async function open(
 	const [active = ''] = terminals;
 	const isWide = app.settings.layout === 'wide' || app.settings.layout === 'desk';
 	const steps = recording.inputs.flatMap((input) => (entersStep(input) ? input.step : []));
+	const sharedTimes = actionTimes([recording, ...(branches?.others ?? [])].flatMap(({ inputs }) => inputs));
 	let end: HashedRecording | undefined;
 	const opened = app.openSession(beginning, {
 		...(lesson && { lesson }),
 		played: steps,
 		isShared: true,
-		desk: { columns: { machines: isWide ? terminals : [active], active }, ...(branches && { branches }) },
+		desk: { columns: { machines: isWide ? terminals : [active], active }, sharedTimes, ...(branches && { branches }) },
 		onReplayed: (moment) => (end = moment)
 	});
 	// `openSession` has just saved the learner's own session, so the list of saved sessions is up to date.

@@ -25,8 +25,15 @@ import { reduceServiceOrders, type ServiceOrders } from './reducers/service-orde
 import { applyStoreChange, storeOf, type StoreView } from './reducers/stores.ts';
 import { reduceVersions, type KnownVersions } from './reducers/versions.ts';
 import { reduceVisits, type VisitorsView } from './reducers/visitors.ts';
-import { reduceVolume, recordVolumeUser } from './reducers/volumes.ts';
+import {
+	forgetEmptyStarts,
+	reduceEmptyStarts,
+	reduceVolume,
+	recordVolumeUser,
+	type EmptyStart
+} from './reducers/volumes.ts';
 import { noExchanges, reduceExchanges } from './reducers/exchanges.ts';
+import { taskOfContainer } from './text/names.ts';
 
 /**
  * A trace event. `isHistory` marks commands, faults and requests that came from a lesson's test or an incident's setup,
@@ -65,7 +72,9 @@ export class ClusterView {
 	/** The manager whose point of view this is, or '' for the actual state. */
 	readonly seenBy: string = '';
 	/** True in a `veiledView`. */
-	declare readonly hidesBlockedPorts?: true;
+	declare readonly isVeiled?: true;
+	/** The virtual time before which all actions were those of somebody who has shared the session. The page sets it. */
+	ownSince = 0;
 	/**
 	 * The current lesson step and when it began. The diagrams' counters reset with each step. `number` is 0 outside
 	 * lessons.
@@ -87,6 +96,8 @@ export class ClusterView {
 	/** Statistics of the simulated visitors, by site address. */
 	readonly visitors = new Map<string, VisitorsView>();
 	readonly images = noImages();
+	/** The tasks that have started without their data, by task and volume. */
+	readonly emptyStarts = new Map<string, EmptyStart>();
 	readonly commands: CommandView[] = [];
 	/** The user's last action in this step. The object is replaced on every change. */
 	action: ActionView | undefined = undefined;
@@ -305,6 +316,7 @@ export class ClusterView {
 					machine.containers.set(id, { ...machine.containers.get(id), ...facts });
 					if (state === 'created') machine.containers.get(id)!.digest = digestOn(this.images, event.where, image);
 					if (mounts) recordVolumeUser(machine, facts);
+					if (mounts) forgetEmptyStarts(this.emptyStarts, taskOfContainer(facts), event.where);
 				}
 				return;
 			}
@@ -315,6 +327,9 @@ export class ClusterView {
 			}
 			case 'volume':
 				reduceVolume(this.machine(event.where), event);
+				return;
+			case 'volume.empty':
+				reduceEmptyStarts(this.emptyStarts, event);
 				return;
 			case 'store.reset':
 				this.stores.delete(event.where);

@@ -143,7 +143,7 @@ function faultsOf(view: ClusterView, name: string): Pick<MachineMark, 'troubles'
 	const troubles: MachineFault[] = [
 		...(faults.fullDisks.includes(name) ? (['disk'] as const) : []),
 		...(faults.clocks.some(({ machine }) => machine === name) ? (['clock'] as const) : []),
-		...(isBlocked && !view.hidesBlockedPorts ? (['port'] as const) : [])
+		...(isBlocked && !view.isVeiled ? (['port'] as const) : [])
 	];
 	return troubles.length > 0 ? { troubles } : {};
 }

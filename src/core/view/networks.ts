@@ -30,6 +30,8 @@ export interface NetworksViewModel {
 
 /** The user's last lookup, while all the addresses that it found are still on an overlay network. */
 export interface Lookup {
+	/** True if it came with a shared session. */
+	isShared?: true;
 	name: string;
 	t: number;
 	addresses: readonly string[];
@@ -131,7 +133,8 @@ function lookupIn(view: ClusterView, networks: readonly NetworkMark[]): Lookup |
 					isRunning && (service ? task?.service === service : addresses.includes(address))
 			)
 			.sort((a, b) => byName(a.name, b.name));
-		if (service || containers.length === addresses.length) return { name, t, addresses, service, containers };
+		if (service || containers.length === addresses.length)
+			return { name, t, addresses, service, containers, ...(t < view.ownSince && { isShared: true }) };
 	}
 	return undefined;
 }

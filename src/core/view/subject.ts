@@ -1,5 +1,6 @@
 // The subject is what the picture is about. The diagrams, the line below them, their text versions and films share it.
 import type { ClusterView } from './cluster.ts';
+import { dataLosses } from './worst-news.ts';
 
 /** Services, published ports and machines, with the most important first. An empty list prefers none. */
 export interface Subject {
@@ -29,16 +30,19 @@ export const isAside = ({ services }: Subject, service: string): boolean =>
 	services.length > 0 && !services.includes(service);
 
 /**
- * Returns the present subject: the step's, unless the user has since changed or selected something else. It only has
- * services that exist, so that something is always drawn large.
+ * Returns the present subject: the step's, unless the user has since changed or selected something else, or a service has
+ * started without its data. It only has services that exist, so that something is always drawn large.
  * @param ofStep the subject of the lesson's step, or `NO_SUBJECT` in the sandbox
  */
 export function subjectIn(view: ClusterView, ofStep: Subject, selected?: SelectedService): Subject {
 	const all = [...(view.bestStore()?.services.values() ?? [])];
 	const existing = (names: readonly string[]): string[] => names.filter((name) => all.some((one) => one.name === name));
 	const { touched } = view;
-	const isSelected = selected && selected.after >= Math.max(view.step.seq, touched.services.seq);
-	const own = existing(isSelected ? [selected.name] : touched.services.list);
+	const losses = dataLosses(view).filter(({ event }) => event.seq > touched.services.seq);
+	const changedSeq = Math.max(view.step.seq, touched.services.seq, ...losses.map(({ event }) => event.seq));
+	const isSelected = selected && selected.after >= changedSeq;
+	const changed = losses.length > 0 ? union(losses.map(({ service }) => service)) : touched.services.list;
+	const own = existing(isSelected ? [selected.name] : changed);
 	const hasLeft = own.length > 0 && !own.some((name) => ofStep.services.includes(name));
 	const servicesSeq = isSelected ? selected.after + 1 : touched.services.seq;
 	const published = all.filter(({ name }) => own.includes(name)).flatMap(({ ports }) => ports);

@@ -32,7 +32,11 @@ export const cluster = {
 	space: ' ',
 	/** Rewrites a sentence that addresses the learner ("you …") for an action that the learner didn't perform. */
 	bySomebody: (text: string): string =>
-		text.replace(/^you /, 'somebody ').replace(/\byour (?=request|connection)/, 'a '),
+		text
+			.replace(/^you /, 'somebody ')
+			.replace(/^You( |$)/, 'Somebody$1')
+			.replace(/^Your /, 'A ')
+			.replace(/\byour (?=request|connection|command)/, 'a '),
 	machine,
 	raft,
 	replicas,

@@ -97,12 +97,13 @@ export const diagnosis = {
 		sentence(cause ? `${symptom}, because ${cause}` : symptom!),
 		...(deeper.length > 0 ? [`That's because ${deeper.join(': ')}.`] : [])
 	],
-	input: (kind: FactKind, input: string): string =>
+	/** @param isOwn false for an input that came with a shared session */
+	input: (kind: FactKind, input: string, isOwn = true): string =>
 		kind === 'error' || kind === 'exits' || kind === 'unhealthy'
-			? `No new task has stayed up since you ran ${input}.`
-			: `You ${deeds[kind] ?? 'did that'} with ${input}.`,
+			? `No new task has stayed up since ${isOwn ? 'you' : 'somebody'} ran ${input}.`
+			: `${isOwn ? 'You' : 'Somebody'} ${deeds[kind] ?? 'did that'} with ${input}.`,
 	/** Names an input that isn't the direct cause of the last fact. */
-	began: (input: string): string => `That began with ${input}.`,
+	began: (input: string, _isOwn = true): string => `That began with ${input}.`,
 	/** Tells an input from another one that reads the same. */
 	at: (input: string, time: string): string => `${input} (at ${time})`,
 	space: ' ',
@@ -118,9 +119,9 @@ export const diagnosis = {
 		return first ? `This also undoes ${first}${others.length > 0 ? more : ''}. ` : '';
 	},
 	/** @param needsCheck true if the step can't be finished with the files as they are */
-	keeps(files: readonly string[], needsCheck: boolean): string {
+	keeps(files: readonly string[], needsCheck: boolean, isOwn = true): string {
 		const check = needsCheck ? ', so check them before you try again' : '';
-		return files.length > 0 ? `Your edits to ${files.join(', ')} stay${check}. ` : '';
+		return files.length > 0 ? `${isOwn ? 'Your' : 'The'} edits to ${files.join(', ')} stay${check}. ` : '';
 	},
 	kept: 'You can return to where you are now.'
 };

@@ -44,6 +44,13 @@ export const drillPage = {
 		'Where it knows a safe remedy, it tests that, too, and offers it as a patch.'
 	],
 	how: 'Paste your stack file, or open it together with the files that it names, such as `.env`, Dockerfiles and configs. Everything stays in your browser.',
+	fromSandbox: (name: string): string =>
+		`This is \`${name}\`, which was last deployed in your sandbox. Changes that you make here don't affect the sandbox.`,
+	otherStack: (name: string): string =>
+		`Your sandbox has deployed \`${name}\`, which differs from your file on this page.`,
+	useStack: "Replace my file with the sandbox's",
+	withoutOverrides: (name: string, others: readonly string[]): string =>
+		`This page tests one file, so it has \`${name}\` without \`${others.join('`, `')}\`.`,
 	example: 'Try it with an example',
 	pipeline: 'To do the same in a pipeline, run',
 

@@ -33,9 +33,10 @@ export function actionWordings(
 ): string[] {
 	const t = CLUSTER_TEXTS[language].machine.action;
 	const age = ageOf(now - action.t, language) ?? t.justNow;
+	const attribute = (text: string): string => (action.isShared ? CLUSTER_TEXTS[language].bySomebody(text) : text);
 	if (action.is === 'waiting')
 		return [...(hidesWhy ? [] : [t.awaitsLeader(action.machine)]), t.waits(action.machine)].map((text) =>
-			t.dated(age, text)
+			t.dated(age, attribute(text))
 		);
 	const { ingress } = CLUSTER_TEXTS[language];
 	const guarded = [
@@ -72,7 +73,10 @@ export function actionWordings(
 		return names.length > 1 ? t.several(names, effect.what) : textOf(effect);
 	};
 	const effects = action.effects.toSorted((a, b) => rankOf(a) - rankOf(b));
-	const [all, grouped] = [[...new Set(effects.map(textOf))], [...new Set(effects.map(groupedTextOf))]];
+	const [all, grouped] = [
+		[...new Set(effects.map(textOf).map(attribute))],
+		[...new Set(effects.map(groupedTextOf).map(attribute))]
+	];
 	const shorter = grouped.slice(0, MAX_SENTENCES).map((_, i, some) => some.slice(0, some.length - i));
 	const lists = [...(all.length <= MAX_SENTENCES ? [all] : []), ...shorter];
 	// The first sentence alone is there for a line that has no room for several services' names.

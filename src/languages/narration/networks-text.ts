@@ -53,6 +53,7 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 		}))
 	);
 	if (bridged.length > 0) tables.push({ ...texts.bridges, rows: bridged });
+	const lookup = view.lookup ? texts.lookup(view.lookup) : '';
 	const sentences = [
 		view.isOld ? replicas.old : '',
 		texts.total(view.networks.length, view.seenBy),
@@ -64,7 +65,7 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 				without.length > 0 ? texts.missingOn(network.name, without) : ''
 			];
 		}),
-		view.lookup ? texts.lookup(view.lookup) : '',
+		view.lookup?.isShared ? CLUSTER_TEXTS[language].bySomebody(lookup) : lookup,
 		view.sides.length > 0 ? texts.split(view.sides) : '',
 		...groupByState(view.nodes.map(({ mark }) => mark)).map((marks) => machine.trouble(marks))
 	];

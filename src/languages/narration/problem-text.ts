@@ -25,10 +25,11 @@ export function quoteApart(input: Entered, all: readonly Entered[], t: Diagnosis
 export function problemText(
 	problem: Problem,
 	t: DiagnosisTexts,
-	name = ({ text }: Entered): string => quote(text)
+	name = ({ text }: Entered): string => quote(text),
+	ownSince = 0
 ): string {
 	const { chain, input, trigger } = problem;
-	if (chain.length === 0) return input ? t.began(name(input)) : '';
+	if (chain.length === 0) return input ? t.began(name(input), input.t >= ownSince) : '';
 	const root = rootOf(problem);
 	const clauseOf = (fact: Fact): string => t.facts[fact.kind](quote(fact.name), quote(fact.detail ?? ''), fact);
 	// An error message is evidence rather than a cause, so it gets a sentence of its own.
@@ -36,6 +37,8 @@ export function problemText(
 	const sentences = groups.flatMap((facts) => t.chain(facts.map(clauseOf)));
 	if (!input) return sentences.join(t.space);
 	const isIndirect = trigger !== undefined || root.kind === 'otherPort';
-	const blame = isIndirect ? t.began(name(trigger ?? input)) : t.input(root.kind, name(input));
+	const blamed = trigger ?? input;
+	const isOwn = blamed.t >= ownSince;
+	const blame = isIndirect ? t.began(name(blamed), isOwn) : t.input(root.kind, name(input), isOwn);
 	return [...sentences, blame].join(t.space);
 }

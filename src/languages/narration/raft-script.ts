@@ -65,7 +65,7 @@ function scriptOf(exchange: Exchange, view: RaftViewModel, now: number, texts: C
 		messages: []
 	};
 	if (type === 'election') addElection(script, exchange, view, now, texts);
-	else addRequest(script, exchange, texts);
+	else addRequest(script, exchange, textsAt(exchange.at, view, texts));
 	if (type === 'change') addChange(script, exchange, view, now, texts);
 	return script;
 }
@@ -120,6 +120,15 @@ function addElection(
 	else if (isOpen || promised >= needed)
 		lines.push({ ...result, wordings: t.counting(granted, needed), look: 'pending' });
 	else lines.push({ ...result, wordings: t.failed(granted, needed), look: 'failed' });
+}
+
+/** Returns texts that don't say "your command" about one that came with a shared session. */
+function textsAt(t: number, { ownSince = 0 }: RaftViewModel, texts: ClusterTexts): ClusterTexts {
+	if (t >= ownSince) return texts;
+	const { raft, bySomebody } = texts;
+	const { command, passed } = raft.exchange;
+	const exchange = { ...raft.exchange, command: command.map(bySomebody), passed: passed.map(bySomebody) };
+	return { ...texts, raft: { ...raft, exchange } };
 }
 
 /** Adds the command, and its way to the leader. */
@@ -194,7 +203,7 @@ export function scriptOfMoment(moment: Moment, view: RaftViewModel, texts: Clust
 		stored: 'change'
 	}[statement.is as string];
 	const exchange = view.exchanges.find((one) => one.type === type && one.machine === actor);
-	if (!exchange) return ownScript(moment, texts);
+	if (!exchange) return ownScript(moment, textsAt(at.t, view, texts));
 	// The moment knows which requests will be lost, although they may not have been sent yet.
 	const parts = { ...exchange.parts };
 	for (const arrow of arrows) {

@@ -2,6 +2,7 @@ import type { Language } from '../../core/locale/languages.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import { currentRequest, failingSite } from '../../core/view/requests/current-request.ts';
 import { explain } from './explain.ts';
+import { attributed } from '../../core/view/attribution.ts';
 
 /**
  * Describes the learner's current request or, if there's none, the failing simulated traffic. Returns '' if there's
@@ -9,7 +10,7 @@ import { explain } from './explain.ts';
  */
 export function requestSentence(view: ClusterView, language: Language): string {
 	const request = currentRequest(view);
-	if (request) return explain(request, language);
+	if (request) return explain(attributed(request, view.ownSince), language);
 	const failure = failingSite(view)?.typicalFailure;
 	return failure ? explain(failure.visit, language) : '';
 }

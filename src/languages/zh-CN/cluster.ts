@@ -27,7 +27,7 @@ export const cluster: ClusterTexts = {
 	comma: '，',
 	stop: '。',
 	space: '',
-	bySomebody: (text) => text.replace('你对 ', '对 ').replace(/^你/, '有人'),
+	bySomebody: (text) => text.replace(/你(?=对 |发往 )|你的(?=请求|命令|浏览器)/, '').replace(/^你/, '有人'),
 	machine,
 	raft,
 	replicas,

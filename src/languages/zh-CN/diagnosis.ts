@@ -62,11 +62,11 @@ export const diagnosis: DiagnosisTexts = {
 		`${symptom}${cause ? `，因为${spaced(cause)}` : ''}。`,
 		...(deeper.length > 0 ? [`这又是因为${spaced(deeper.join('：'))}。`] : [])
 	],
-	input: (kind, input) =>
+	input: (kind, input, isOwn = true) =>
 		kind === 'error' || kind === 'exits' || kind === 'unhealthy'
-			? `自从你执行 ${input}，新任务就没有稳定运行过。`
-			: `起因是你执行了 ${input}。`,
-	began: (input) => `这是在你执行 ${input} 之后出现的。`,
+			? `自从${isOwn ? '你' : '有人'}执行 ${input}，新任务就没有稳定运行过。`
+			: `起因是${isOwn ? '你' : '有人'}执行了 ${input}。`,
+	began: (input, isOwn = true) => `这是在${isOwn ? '你' : '有人'}执行 ${input} 之后出现的。`,
 	at: (input, time) => `${input}（${time} 那次）`,
 	space: '',
 	why: '为什么？',
@@ -77,7 +77,9 @@ export const diagnosis: DiagnosisTexts = {
 	goBack: '回到那之前',
 	undoes: ([first, ...others]) =>
 		first ? `这还会撤销 ${first}${others.length > 0 ? ` 等 ${others.length + 1} 个操作` : ''}。` : '',
-	keeps: (files, needsCheck) =>
-		files.length > 0 ? `你对 ${files.join('、')} 的修改会保留${needsCheck ? '，再试之前请先检查一遍' : ''}。` : '',
+	keeps: (files, needsCheck, isOwn = true) =>
+		files.length > 0
+			? `${isOwn ? '你' : ''}对 ${files.join('、')} 的修改会保留${needsCheck ? '，再试之前请先检查一遍' : ''}。`
+			: '',
 	kept: '之后你还可以回到现在的状态。'
 };

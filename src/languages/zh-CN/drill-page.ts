@@ -11,6 +11,10 @@ export const drillPage: DrillPageTexts = {
 		'如果有稳妥的改法，它会先测试一遍，再作为补丁交给你。'
 	],
 	how: '粘贴你的 stack 文件，或者连同它引用的 `.env`、Dockerfile、配置等文件一起打开。所有内容都只会留在你的浏览器里。',
+	fromSandbox: (name) => `这是你的沙盒里最近部署的 \`${name}\`。在这里修改它，不会影响沙盒。`,
+	otherStack: (name) => `沙盒里部署的 \`${name}\` 和你在本页的文件不一样。`,
+	useStack: '用沙盒里的文件替换',
+	withoutOverrides: (name, others) => `本页只测试一个文件，所以只有 \`${name}\`，不包括 \`${others.join('`、`')}\`。`,
 	example: '用示例试一试',
 	pipeline: '要在流水线里做同样的演练，执行',
 

@@ -158,13 +158,15 @@ it('with a finger, a failed request leads to its cause, a waiting task to its er
 	await hurry(page, 30_000);
 	await showPane(page, 'diagram');
 	// Later events (the task starting, requests failing) must not replace this explanation.
-	await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
+	await expect
+		.poll(() => page.locator('#explanation').textContent())
+		.toContain('web.1 started empty on mgr2, and left 2 files behind on wrk1');
 	// Pause, because the requests' marks move, and a tap only presses what it began on.
 	await pauseClock(page);
 	await waitForLayout(page);
 	await page.locator('.focus [data-mark^=visit]').last().tap();
 	await expect.poll(() => page.getByRole('menuitem').first().textContent()).toContain('docker service update');
-	await page.getByRole('menuitem', { name: 'left its data' }).waitFor();
+	await page.getByRole('menuitem', { name: 'started empty' }).waitFor();
 	await page.keyboard.press('Escape');
 
 	await page.evaluate(() => window.swarmlab.play());

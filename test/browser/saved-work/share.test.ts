@@ -34,6 +34,26 @@ const unpack = async (link: string): Promise<SharedSession> =>
 	unpackSession(await readLink(link.split('#/session/')[1]!), () => Promise.resolve(undefined));
 
 describe('a link to a session', () => {
+	it(`only says "you" about the receiver's actions, also after a reload and an undo`, async () => {
+		const sender = await site.open('#/sandbox', CLIPBOARD);
+		await startSandbox(sender, 1, 2);
+		await sender.evaluate(() => window.swarmlab.run('fault power off wrk1'));
+		const page = await site.open(new URL(await copyLink(sender)).hash);
+		await sender.context().close();
+		const action = (): Promise<string | null> => page.locator('[data-last-action]').first().textContent();
+		await expect.poll(action).toContain('Somebody cut the power to wrk1');
+		await page.reload();
+		await waitForSession(page);
+		await expect.poll(action).toContain('Somebody cut the power to wrk1');
+		await page.evaluate(() => window.swarmlab.run('fault power off wrk2'));
+		await expect.poll(action).toContain('You cut the power to wrk2');
+		await page.reload();
+		await waitForSession(page);
+		await expect.poll(action).toContain('You cut the power to wrk2');
+		await page.getByRole('button', { name: en.timeMachine.undo }).click();
+		await expect.poll(action).toContain('Somebody cut the power to wrk1');
+	});
+
 	it('replays to the same trace in another browser engine', async () => {
 		const page = await site.open('#/sandbox', CLIPBOARD);
 		await startSandbox(page, 3, 3);

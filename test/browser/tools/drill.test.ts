@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { drillPage as t } from '../../../src/languages/en/drill-page.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { drillPage as zh } from '../../../src/languages/zh-CN/drill-page.ts';
-import { axe, enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
+import { axe, enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
 const stack = (name: string): string => readFileSync(`test/support/data/drill/${name}`, 'utf8');
@@ -55,6 +55,36 @@ it('drills an opened file, points to the line and the lesson, and plays a run', 
 	await row.waitFor();
 	await page.reload();
 	await page.locator('.cm-line', { hasText: 'mariadb:11' }).waitFor();
+});
+
+it("begins with the sandbox's stack, but never overwrites the user's own", async () => {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 1, 0);
+	const file = (tag: string): string => `services: {web: {image: nginx:${tag}, env_file: web.env}}\n`;
+	async function drillAfter(tag: string): Promise<void> {
+		const line = `echo A=1 > web.env; printf '${file(tag)}' > shop.yaml; docker stack deploy -d -c shop.yaml shop`;
+		await page.evaluate((command) => window.swarmlab.run(command), line);
+		await page.locator('header [data-menu]').click();
+		await page.getByRole('button', { name: en.top.drill }).click();
+	}
+	for (const tag of ['1.27', '1.28']) {
+		await drillAfter(tag);
+		await expect.poll(() => edited(page)).toBe(file(tag));
+		await page.getByRole('button', { name: t.remove('web.env') }).waitFor();
+		await site.picture(page, 'drill-from-sandbox');
+		if (tag === '1.28') await page.locator('.cm-content').fill('# mine');
+		await page.goBack();
+		await prompted(page, 'mgr1');
+	}
+	await drillAfter('alpine');
+	const replace = page.getByRole('button', { name: t.useStack });
+	await replace.waitFor();
+	await site.picture(page, 'drill-own-stack');
+	expect(await edited(page)).toBe('# mine');
+	await replace.click();
+	await expect.poll(() => edited(page)).toBe(file('alpine'));
+	await page.locator('.cm-content').press('Control+z');
+	await expect.poll(() => edited(page)).toBe('# mine');
 });
 
 it('applies and reverts tested patches, and keeps later edits', async () => {

@@ -24,7 +24,8 @@ const volumesOf = (view: ClusterView): string[] =>
 			(one) => `${one.machine} ${one.kind} ${one.hasData ? 'filled' : 'hollow'}: ${CLUSTER_TEXTS.en.volumes.facts(one)}`
 		)
 	);
-const leftBehind = (story: Story): string[] => story.lines().filter((line) => line.includes('left its data'));
+const leftBehind = (story: Story): string[] =>
+	story.lines().filter((line) => / started .*, and left .* behind /.test(line));
 
 const ON_WORKERS = '--constraint node.role==worker';
 const POSTGRES = '-e POSTGRES_PASSWORD=x postgres:16';
@@ -62,11 +63,11 @@ describe('volumes', () => {
 		expect(leftBehind(story)).toHaveLength(1);
 		expect(leftBehind(story)[0]).toMatch(
 			new RegExp(
-				`^db.1 left its data on ${first} and started with an empty volume on ${second} because .*${first}.* you cut the power`
+				`^db.1 started empty on ${second}, and left 3 rows behind on ${first} because .*${first}.* you cut the power`
 			)
 		);
-		expect(story.lines('db.1 的数据', 'zh-CN')[0]).toContain(
-			`留在了 ${first} 上，它在 ${second} 上用一个空的数据卷启动了，因为`
+		expect(story.lines('db.1 在', 'zh-CN').find((line) => line.includes('留在了'))).toContain(
+			`db.1 在 ${second} 上用空数据卷启动了，原来的 3 行数据留在了 ${first} 上，因为`
 		);
 
 		// The headline must stay on the empty volume until the learner's next action, even though "db.1 is running" happens later.
@@ -82,34 +83,34 @@ describe('volumes', () => {
 	});
 
 	it.each([
-		['anonymous', POSTGRES, TABLE, '1 table with 3 rows', 'a new, empty volume'],
+		['anonymous', POSTGRES, TABLE, '1 table with 3 rows', 'empty on SECOND, and left 3 rows behind in the old volume'],
 		[
 			'named',
 			'--mount src=data,dst=/data redis:7 --appendonly yes',
 			'redis-cli mset a 1 b 2',
 			'2 keys',
-			'an empty volume'
+			'empty on SECOND, and left 2 keys behind'
 		],
 		[
 			'named',
 			'--mount src=data,dst=/data/db mongo:7',
 			`mongosh --eval 'db.notes.insertOne({n: 1})'`,
 			'1 document',
-			'an empty volume'
+			'empty on SECOND, and left 1 document behind'
 		],
 		[
 			'named',
 			'--mount src=site,dst=/usr/share/nginx/html nginx',
 			'touch /usr/share/nginx/html/mine',
 			'3 files',
-			'an empty volume'
+			'empty on SECOND, and left 3 files behind'
 		],
 		[
 			'bind',
 			'--mount type=bind,src=/srv/db,dst=/data nginx',
 			'touch /data/mine',
 			'1 file',
-			'an empty directory, /srv/db,'
+			'with an empty /srv/db on SECOND, and left 1 file behind'
 		]
 	])('%s, with %s', (kind, options, command, content, empty) => {
 		const { story, first, second } = database(options, command);
@@ -117,7 +118,7 @@ describe('volumes', () => {
 		story.do(`docker node update --availability drain ${first}`, 120);
 		expect(volumesOf(story.world.view)).toContain(`${first} ${kind} filled: ${content}, not in use`);
 		expect(leftBehind(story)).toHaveLength(1);
-		expect(leftBehind(story)[0]).toContain(`started with ${empty} on ${second} because you ran`);
+		expect(leftBehind(story)[0]).toContain(`started ${empty.replace('SECOND', second)} on ${first} because you ran`);
 	});
 
 	it("aren't blamed if the task finds its data again, or never had any", () => {
@@ -200,11 +201,13 @@ it("a blog is shown with its stack and posts, and missing posts are traced to th
 	expect(strip!.lastFailure!.failure.why).toBe('content');
 	const chain = story.chain("A visitor's request");
 	expect(chain[0]).toContain('cut the power');
-	expect(chain.at(-2)).toContain('site_db.1 left its data');
+	expect(chain.at(-2)).toMatch(/site_db\.1 started empty on \w+, and left 1 post behind/);
 
 	const [en, zh] = [replicasText(modelOf(story), 'en'), replicasText(modelOf(story), 'zh-CN')];
 	expect(en.sentence).toMatch(/The site stack has the services site_\w+ and site_\w+\./);
-	expect(en.sentence).toContain(`The site_data volume on ${first} has 1 post, and isn't in use.`);
+	expect(en.sentence).toContain(
+		`The site_data volume on ${first}, which site_db.1 left behind, has 1 post, and isn't in use.`
+	);
 	expect(en.sentence).toMatch(/Visitors to \/\. Failing for .*: \d+ of \d+ requests failed/);
 	expect(en.tables.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells)).join()).toContain('contain "Hello world"');
 	expect(en.tables.map(({ caption }) => caption)).toEqual(['Tasks', 'Nodes', 'Services', 'Volumes', 'Visitors to /']);

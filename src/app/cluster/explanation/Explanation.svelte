@@ -55,6 +55,9 @@
 	let t = $derived(settings.t.explanation);
 	let texts = $derived(CLUSTER_TEXTS[settings.language]);
 	let moments = $derived(momentsOf(session));
+	$effect.pre(() => {
+		moments.isAsked = workspace.step() !== undefined && lessonNav.guide.isAsked;
+	});
 	let still = $derived(session.selection.still);
 	let hasSteps = $derived(still !== undefined && still.story.moments.length > 1);
 	let isOffered = $derived(hasMoments && moments.story !== undefined && !session.stopped);
@@ -80,10 +83,13 @@
 			(lessonNav.guide.isAsked || lessonNav.guide.isDiagnosing || isDiagnosisWithheld(session))
 	);
 
+	const attributed = (text: string, t: number): string =>
+		t < session.facts.cluster.ownSince ? texts.bySomebody(text) : text;
+
 	function withReason(event: SeenEvent): TwoParts {
 		const { text, causes } = explainerFor(session.facts.past).explain(event, settings.language);
 		const symptom = isReserved ? symptomText(event, settings.language) : undefined;
-		if (symptom) return [symptom, ''];
+		if (symptom) return [attributed(symptom, event.t), ''];
 		return causes[0] ? texts.because(text, causes[0].text) : [text, ''];
 	}
 
@@ -101,6 +107,12 @@
 		const { news } = moments;
 		if (!news) return undefined;
 		const { event, headline } = news;
+		if (headline.is === 'no quorum')
+			return {
+				parts: moments.parts(headline, language),
+				time: session.facts.cluster.action?.t ?? event.t,
+				isOngoing: true
+			};
 		if (isRepetition(headline.is === 'event' ? headline.event : event)) return undefined;
 		// Without moments to step through, the reason is the only explanation there is.
 		const isTold = headline.is !== 'event' || (isOffered && !(isReserved && symptomText(headline.event, language)));
@@ -122,7 +134,7 @@
 		}
 		if (beat)
 			return {
-				parts: [texts.slowMotion.beat(beat), settings.hasTouch ? '' : texts.slowMotion.skips],
+				parts: [attributed(texts.slowMotion.beat(beat), session.now), settings.hasTouch ? '' : texts.slowMotion.skips],
 				time: session.now
 			};
 		const { pinned, latest } = selection;

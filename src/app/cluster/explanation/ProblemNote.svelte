@@ -68,7 +68,10 @@
 		const kept = fileChanges.filter((change) => written.some((place) => isSameLocation(place, change)));
 		const writers = new Set(kept.flatMap(({ commands }) => commands.map(({ id }) => id)));
 		const isEdit = ({ command }: LearnerAction): boolean => !!command && !command.hasWritten && writers.has(command.id);
-		return t.undoes(changes.filter((one) => !isEdit(one)).map(name)) + t.keeps([...names].map(quote), isInFiles);
+		return (
+			t.undoes(changes.filter((one) => !isEdit(one)).map(name)) +
+			t.keeps([...names].map(quote), isInFiles, since >= session.facts.past.ownSince)
+		);
 	});
 
 	function show(): void {
@@ -80,7 +83,7 @@
 
 {#if t}
 	<div class="problem">
-		<p><Coded text={problemText(problem, t, name) + remark} /></p>
+		<p><Coded text={problemText(problem, t, name, session.facts.past.ownSince) + remark} /></p>
 		{#if input || hasMarks}
 			<div class="buttons">
 				{#if input}

@@ -9,10 +9,11 @@ import { visitorsState } from '../../../core/view/requests/visitors.ts';
 import { isAside, NO_SUBJECT, type Subject } from '../../../core/view/subject.ts';
 import { taskOfContainer } from '../../../core/view/text/names.ts';
 import { isSignificant, isUrgent, type EventLog } from '../../simulation/session/event-log.ts';
+import { dataLosses } from '../../../core/view/worst-news.ts';
 
 /**
- * Chooses the event for the explanation line: the result of the learner's last action, or a current failure. Returns
- * undefined if there's neither.
+ * Chooses the event for the explanation line: a task's start without its data, the result of the learner's last action,
+ * or a current failure. Returns undefined if there's none of these.
  * @param headline the most recent significant event
  * @param subject events of other services than these are passed over
  */
@@ -22,6 +23,8 @@ export function currentEvent(
 	past: EventLog,
 	subject: Subject = NO_SUBJECT
 ): SeenEvent | undefined {
+	const loss = dataLosses(view).find(({ isNews }) => isNews);
+	if (loss) return loss.event;
 	const news = relevantEvent(headline, view, past, subject) ?? standingEvent(view, past, subject);
 	const request = currentRequest(view);
 	const outage = failingSite(view)?.typicalFailure?.visit;

@@ -5,6 +5,8 @@ import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/diagnosis/reasons.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { EventLog } from '../../simulation/session/event-log.ts';
+import { attributed } from '../../../core/view/attribution.ts';
+import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 
 export { isSignificant, isUrgent } from '../../simulation/session/event-log.ts';
 
@@ -29,7 +31,7 @@ export class EventExplainer extends EventLog {
 		const causes = reasons
 			.filter((cause) => !isRetry && !isEarlierAttempt(cause, event))
 			.map((cause) => {
-				const text = explainCause(this.narrowed(cause, event), before, language);
+				const text = explainCause(attributed(this.narrowed(cause, event), this.ownSince), before, language);
 				before = cause;
 				return { event: cause, text };
 			});
@@ -43,17 +45,19 @@ export class EventExplainer extends EventLog {
 			const effect = shown.find(({ seq }) => seq > event.seq);
 			return explain(this.attributed(effect ? this.narrowed(event, effect) : event), language);
 		};
-		return statementText(statement, language, describe);
+		const [main, rest] = statementText(statement, language, describe);
+		const isShared = statement.is === 'sent' && (story?.moments[0]?.at.t ?? Infinity) < this.ownSince;
+		return [isShared ? CLUSTER_TEXTS[language].bySomebody(main) : main, rest];
 	}
 
 	/**
-	 * Sets `isHistory` on a request that was sent by a test or by an incident's setup, so that it isn't attributed to the
-	 * learner.
+	 * Sets `isHistory` on a request that was sent by a test or by an incident's setup, and on what came with a shared session,
+	 * so that it isn't attributed to the learner.
 	 */
 	private attributed(event: SeenEvent): SeenEvent {
-		if (event.type !== 'journey' || event.by !== 'command') return event;
+		if (event.type !== 'journey' || event.by !== 'command') return attributed(event, this.ownSince);
 		const command = this.events.findLast((one) => one.type === 'command' && one.seq < event.seq);
-		return command?.isHistory ? { ...event, isHistory: true } : event;
+		return command && attributed(command, this.ownSince).isHistory ? { ...event, isHistory: true } : event;
 	}
 
 	/** If `cause` is a command line with several commands, returns a copy with only the command that led to `effect`. */
@@ -84,4 +88,4 @@ function isEarlierAttempt(cause: SeenEvent, effect: SeenEvent): boolean {
 }
 
 /** Creates an explainer that shares the given event array, so it also sees events that are appended later. */
-export const explainerFor = ({ events }: EventLog): EventExplainer => new EventExplainer(events);
+export const explainerFor = ({ events, ownSince }: EventLog): EventExplainer => new EventExplainer(events, ownSince);

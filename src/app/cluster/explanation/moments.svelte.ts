@@ -7,14 +7,18 @@ import type { TwoParts } from '../../../languages/narration/moment-text.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { currentNews, type News } from './current-news.ts';
 import { explainerFor } from './event-explainer.ts';
-import { subjectOfSession } from './session-subject.ts';
+import { clusterToTell, subjectOfSession } from './session-subject.ts';
 
 /** Says what has just happened in a session, and steps through its moments. */
 export class Moments {
 	/** The last action, as the top of the diagram words it, or ''. The explanation line doesn't repeat these words. */
 	namedAction = $state('');
+	/** True while a lesson's question is open. The explanation line sets it. */
+	isAsked = $state(false);
 	private teller: Storyteller | undefined;
-	private cached: { key: object; selected: unknown; latest: SeenEvent | undefined; news: News | undefined } | undefined;
+	private cached:
+		| { key: object; cluster: object; selected: unknown; latest: SeenEvent | undefined; news: News | undefined }
+		| undefined;
 
 	constructor(private readonly session: Session) {}
 
@@ -24,18 +28,24 @@ export class Moments {
 		const { latest, service: selected } = selection;
 		const key = facts.presentWith('all');
 		if (isCauseHidden || (phase === 'starting' && preview)) return undefined;
-		if (this.cached?.key === key && this.cached.latest === latest && this.cached.selected === selected)
+		const cluster = clusterToTell(this.session, this.isAsked);
+		if (
+			this.cached?.key === key &&
+			this.cached.cluster === cluster &&
+			this.cached.latest === latest &&
+			this.cached.selected === selected
+		)
 			return this.cached.news;
 		if (this.teller?.log !== facts.past) this.teller = new Storyteller(facts.past);
 		// Stories are only told in the present, because they're built from the whole trace.
 		const news = currentNews(
 			latest,
-			facts.cluster,
+			cluster,
 			facts.past,
 			facts.pastView ? undefined : this.teller,
-			subjectOfSession(this.session)
+			subjectOfSession(this.session, this.isAsked)
 		);
-		this.cached = { key, latest, selected, news };
+		this.cached = { key, cluster, latest, selected, news };
 		return news;
 	}
 

@@ -1,10 +1,21 @@
 import { awaitsAttempt, stepSubject, symptomSubject } from '../../../core/lesson/run/step-picture.ts';
 import { NO_SUBJECT, subjectIn, type Subject } from '../../../core/view/subject.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
+import type { ClusterView } from '../../../core/view/cluster.ts';
+import { veiledView } from '../../../core/view/perspectives/veiled-view.ts';
 
-/** Returns what a session's picture is about at the displayed time. */
-export function subjectOfSession({ facts, initial, isCauseHidden, selection }: Session): Subject {
-	const { cluster, lessonState } = facts;
+/** Returns the displayed cluster, without the worst news while that would answer a question, a puzzle or an incident. */
+export const clusterToTell = (session: Session, isAsked: boolean): ClusterView =>
+	veiledView(session.facts.cluster, isAsked || session.isCauseHidden || isDiagnosisWithheld(session));
+
+/**
+ * Returns what a session's picture is about at the displayed time.
+ * @param isAsked true while a lesson's question is open
+ */
+export function subjectOfSession(session: Session, isAsked = false): Subject {
+	const { facts, initial, isCauseHidden, selection } = session;
+	const { lessonState } = facts;
+	const cluster = clusterToTell(session, isAsked);
 	const index = cluster.step.number - 1;
 	const step = initial?.lesson?.steps[index];
 	const ofStep = step ? stepSubject(step, lessonState?.steps[index]) : NO_SUBJECT;

@@ -35,10 +35,12 @@ export function milestoneOf(event: SeenEvent, view: ClusterView): Omit<Milestone
 /** @param text the line's wording of `news` */
 export function spokenNews({ headline }: News, text: string, view: ClusterView, past: EventLog): string | Milestone {
 	if (headline.is === 'moved') return { topic: 'moved', id: `${view.lastFaultSeq} ${text}`, text };
+	if (headline.is === 'no quorum') return { topic: 'quorum', id: `${view.lastFaultSeq} ${text}`, text };
 	const isElection = headline.is === 'elected' || headline.is === 'elected after';
 	const event = isElection ? past.events.findLast(isWin) : headline.is === 'event' ? headline.event : undefined;
 	if (!event) return text;
 	if (ANNOUNCED.has(event.type)) return '';
+	if (event.type === 'volume.empty') return { topic: `data ${event.task}`, id: event.seq, text };
 	if (event.type === 'journey') return { topic: 'request', id: event.seq, text };
 	// Each failed visit is an event of its own, so only a new reason is news.
 	if (event.type === 'visit' && event.failure)

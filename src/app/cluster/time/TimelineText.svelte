@@ -7,7 +7,7 @@
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { TimelineRows } from './timeline-rows.ts';
-	import { explainerFor } from '../explanation/event-explainer.ts';
+	import { EventExplainer } from '../explanation/event-explainer.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
@@ -16,7 +16,8 @@
 	let shown = $state(PAGE);
 	/** The event log. Only a new simulation or branch replaces it, so new events don't rebuild existing rows. */
 	let log = $derived(session.facts.past);
-	let rows = $derived(new TimelineRows(explainerFor(log), settings.language));
+	let ownSince = $derived(session.facts.past.ownSince);
+	let rows = $derived(new TimelineRows(new EventExplainer(log.events, ownSince), settings.language));
 	let table = $derived(rows.newest(shown, session.facts.past.events));
 	/** Recompute the summary when new events arrive, but not on every clock tick. */
 	let sentence = $derived.by(() => {

@@ -45,7 +45,7 @@
 	});
 	let isAsked = $derived(workspace.step() !== undefined && lessonNav.guide.isAsked);
 	// The subject is worked out anew after every change, so only pass it on when it differs.
-	let present = $derived(subjectOfSession(session));
+	let present = $derived(subjectOfSession(session, isAsked));
 	let subjectKey = $derived(JSON.stringify(present));
 	let subject = $derived(subjectKey === '' ? undefined : untrack(() => present));
 	let hidesDiagnosis = $derived(workspace.step() !== undefined && isDiagnosisWithheld(session));

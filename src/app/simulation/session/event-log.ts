@@ -60,7 +60,11 @@ export function isUrgent(event: SeenEvent): boolean {
 
 /** A trace's events without the routine noise, sorted by sequence number for binary search. */
 export class EventLog {
-	constructor(readonly events: SeenEvent[] = []) {}
+	constructor(
+		readonly events: SeenEvent[] = [],
+		/** See `ClusterView.ownSince`. */
+		public ownSince = 0
+	) {}
 
 	add(event: SeenEvent): void {
 		this.events.push(event);

@@ -61,6 +61,7 @@ export class Facts {
 	readonly atStepEnds = new Map<number, Pick<ClusterView, 'rollouts' | 'journeys' | 'visitors'>>();
 	/** See `Session.firstStep`. */
 	firstStep = 0;
+	private ownFrom = 0;
 	/** True if a non-routine event has arrived since the last redraw. */
 	private hasChanges = false;
 	private hasTraffic = false;
@@ -73,6 +74,17 @@ export class Facts {
 	/** True if the cluster is a copy made for testing a step, rather than the learner's own. */
 	get isCopy(): boolean {
 		return this.presentLesson?.copiedAt !== undefined;
+	}
+
+	/** See `ClusterView.ownSince`. The displayed clusters and the log get it from here. */
+	get ownSince(): number {
+		return this.ownFrom;
+	}
+
+	set ownSince(t: number) {
+		if (t === this.ownFrom) return;
+		this.ownFrom = t;
+		this.publish('changes');
 	}
 
 	/** The latest state, even while the past is displayed. It's a new object after each change. */
@@ -159,6 +171,7 @@ export class Facts {
 	}
 
 	lookAt(moment: PastView | undefined): void {
+		if (moment) moment.cluster.ownSince = this.ownFrom;
 		this.pastView = moment;
 		this.publish('changes');
 	}
@@ -188,6 +201,7 @@ export class Facts {
 
 	/** Reruns the components and effects that subscribed to `level` or to a more detailed `UpdateLevel`. */
 	private publish(level: UpdateLevel): void {
+		this.latest.cluster.ownSince = this.latest.log.ownSince = this.ownFrom;
 		const copy = { ...this.latest };
 		this.all = copy;
 		if (level !== 'all') this.traffic = copy;

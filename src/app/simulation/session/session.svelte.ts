@@ -21,6 +21,7 @@ import { Playback } from './playback.svelte.ts';
 import type { Preview } from './preview.ts';
 import { RecordingCopy } from './recording-copy.ts';
 import { Selection } from './selection.svelte.ts';
+import { ownSince } from './shared-actions.ts';
 import { Stills } from './stills.ts';
 import { suspectIn, type Suspect } from './suspect.ts';
 import { CLEAR_LINE, Terminals } from './terminals.svelte.ts';
@@ -117,6 +118,8 @@ export class Session {
 	initial = $state.raw<{ recording: Recording; lesson?: Lesson } | undefined>();
 	/** If this session demonstrates an error, the ID of that error's entry. */
 	errorEntry = $state<string>();
+	/** If somebody has shared this session, the virtual times of their actions. */
+	sharedTimes: readonly number[] | undefined;
 	/** The cluster's initial configuration. */
 	readonly shape = $derived<ClusterShape | undefined>(this.initial?.recording.cluster);
 	/** True during an incident that the learner has neither fixed nor given up on. */
@@ -200,6 +203,7 @@ export class Session {
 			},
 			recorded: (first, inputs) => {
 				this.recorded?.add(first, inputs);
+				if (facts.ownSince === Infinity) facts.ownSince = ownSince(inputs, this.sharedTimes);
 				if (inputs.some(isFileInput)) this.files.hasSaved = true;
 				if (this.phase === 'live') this.onChange();
 				this.onRisk();
@@ -272,6 +276,8 @@ export class Session {
 		const pace = playback.begin(isPlaying, desk?.speed ?? (isSameLesson ? playback.speed : 1), isReplay);
 		this.initial = { recording, ...(lesson && { lesson }) };
 		const recorded = (this.recorded = new RecordingCopy(recording));
+		this.sharedTimes = desk?.sharedTimes;
+		this.facts.ownSince = ownSince(recording.inputs, this.sharedTimes);
 		this.preview = isReplay ? desk?.preview : undefined;
 		if (this.preview) terminals.open(namesOf(recording.cluster.machines), desk?.columns);
 		if (desk?.branches) this.time.branches.deserialize(desk.branches, recording);
@@ -415,6 +421,7 @@ export class Session {
 		// The highlighted lines of an edit that has been undone now hold other text.
 		for (const tab of this.files.tabs) tab.marked = [];
 		facts.adopt(past);
+		facts.ownSince = ownSince(recording.inputs, this.sharedTimes);
 		this.terminals.outputs.keepOnly(facts.present.cluster.commands.filter(({ code }) => code !== undefined));
 		this.selection.adopt();
 		playback.status = { ...playback.status, now: past.t };

@@ -52,7 +52,9 @@ export class Stills {
 	}
 
 	private async frameOf(moment: Moment): Promise<ClusterView> {
-		return frameOf(reviveView(await this.session.call('still', moment.at.t, moment.at.seq)), moment);
+		const cluster = reviveView(await this.session.call('still', moment.at.t, moment.at.seq));
+		cluster.ownSince = this.session.facts.ownSince;
+		return frameOf(cluster, moment);
 	}
 
 	/** Shows the present again, and resumes the simulation if it was running. */

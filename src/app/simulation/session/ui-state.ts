@@ -19,16 +19,27 @@ export interface SessionUiState extends SavedPanes {
 	notes: SavedNotes;
 	files: SavedEditorState;
 	branches?: SavedBranches;
+	/** See `Session.sharedTimes`. */
+	sharedTimes?: readonly number[] | undefined;
 	/** What to display during the replay. Only set for sessions that are resumed from storage. */
 	preview?: Preview;
 	/** If the session demonstrates an error, the ID of that error's entry. */
 	errorEntry?: string | undefined;
 }
 
-export function uiStateOf({ terminals, web, notes, playback, files, errorEntry }: Session): SessionUiState {
+export function uiStateOf({
+	terminals,
+	web,
+	notes,
+	playback,
+	files,
+	errorEntry,
+	sharedTimes
+}: Session): SessionUiState {
 	const { columns, pane } = terminals;
 	const state: SessionUiState = {
 		columns,
+		sharedTimes,
 		web: web.serialize(),
 		playing: playback.shouldResume,
 		speed: playback.speed,

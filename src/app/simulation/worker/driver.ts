@@ -1,5 +1,6 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { StackFinding } from '../../../core/docker/compose/check.ts';
+import type { DeployedStack } from '../../../core/drill/deployed-stack.ts';
 import type { DrillResult } from '../../../core/drill/command.ts';
 import type { Difference, Visible } from '../../../core/lesson/compare/difference.ts';
 import type { BlameTrial, Verdict } from '../../../core/lesson/guide/blame-trial.ts';
@@ -289,6 +290,13 @@ export class Driver {
 		while (this.pacer.opening) await this.pacer.opening;
 		const { inside } = this.pacer.requireWorld();
 		return inside ? loadChips(inside, request) : [];
+	}
+
+	/** Returns the stack file that was deployed last, for the fire drill's page. */
+	async deployedStack(): Promise<DeployedStack | undefined> {
+		const { deployedStack } = await withRetry(() => import('../../../core/drill/deployed-stack.ts'));
+		while (this.pacer.opening) await this.pacer.opening;
+		return deployedStack(this.pacer.requireWorld().sim);
 	}
 
 	/** Returns the result of the last finished `swarmlab drill` command. */

@@ -1,11 +1,13 @@
 <!-- @component The fire drill page, with a stack file editor beside the report of the failure tests. -->
 <script lang="ts">
-	import { tick } from 'svelte';
+	import { onMount, tick } from 'svelte';
+	import type { DeployedStack } from '../../../core/drill/deployed-stack.ts';
 	import { DRILL_LIMITS } from '../../../core/drill/limits.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { drillState } from './drill-state.svelte.ts';
 	import { EXAMPLE } from './example.ts';
 	import Results from './Results.svelte';
+	import { sandboxStack } from './sandbox-stack.ts';
 	import TextWithCode from './TextWithCode.svelte';
 	import StackPane from './StackPane.svelte';
 	import { verdictOf } from './verdict.ts';
@@ -22,7 +24,7 @@
 	 */
 	let last: ReportTexts | undefined;
 	let texts = $derived((last = REPORT_TEXTS[settings.language].current ?? last));
-	let { state: now, report, progress } = $derived(drillState);
+	let { state: now, report, progress, deployed } = $derived(drillState);
 	let trial = $derived(progress?.trial);
 
 	let [title, lead] = $derived.by(() => {
@@ -46,6 +48,27 @@
 		return verdictOf(report, texts);
 	});
 
+	/** The sandbox's stack, if it would have overwritten the user's own. */
+	let offered = $state.raw<DeployedStack>();
+	onMount(() => {
+		const { session } = app.sandboxes;
+		session?.unawaited(
+			sandboxStack(session).then((stack) => {
+				if (stack && !drillState.hasOwnFile) drillState.useDeployed(stack);
+				else if (stack?.text !== drillState.file.text) offered = stack;
+			})
+		);
+	});
+
+	function useOffered(): void {
+		const stack = offered!;
+		offered = undefined;
+		drillState.useDeployed(stack);
+		// Go through the editor, so that its Undo brings the user's own file back.
+		pane?.write(stack.text);
+		heading?.focus();
+	}
+
 	async function start(): Promise<void> {
 		void drillState.start();
 		await tick();
@@ -68,6 +91,12 @@
 				<h1>{title}</h1>
 				<p class="lead"><TextWithCode text={lead} /></p>
 			</div>
+			{#if offered && now !== 'running'}
+				<p class="lead"><TextWithCode text={t.otherStack(offered.name)} /></p>
+				<button class="button" onclick={useOffered}>{t.useStack}</button>
+			{:else if deployed && deployed.overrides.length > 0}
+				<p class="lead"><TextWithCode text={t.withoutOverrides(deployed.name, deployed.overrides)} /></p>
+			{/if}
 			{#if now === 'running'}
 				<progress
 					aria-label={t.running}
@@ -92,7 +121,9 @@
 				<ul>
 					{#each t.does as line (line)}<li>{line}</li>{/each}
 				</ul>
-				<p class="lead"><TextWithCode text={t.how} /></p>
+				<p class="lead">
+					<TextWithCode text={drillState.file.isFromSandbox ? t.fromSandbox(drillState.file.name) : t.how} />
+				</p>
 				{#if drillState.file.text.trim() === ''}<button class="button" onclick={tryExample}>{t.example}</button>{/if}
 			{/if}
 			<p class="pipeline">{t.pipeline} <code>swarmlab drill compose.yaml</code></p>

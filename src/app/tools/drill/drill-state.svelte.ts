@@ -4,6 +4,8 @@ import type { ImportedFile } from '../../editor/file-import/read-picked-files.ts
 import { stackFiles } from '../../editor/file-import/stack-command.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 import { saveValue, loadValue } from '../../storage/storage.ts';
+import type { DeployedStack } from '../../../core/drill/deployed-stack.ts';
+import { EXAMPLE } from './example.ts';
 
 /** The cluster sizes that the fire drill offers, as [managers, workers]. */
 export const SWARM_SIZES = [
@@ -13,7 +15,10 @@ export const SWARM_SIZES = [
 	[1, 0]
 ] as const;
 
-const isFile = (value: unknown): value is ImportedFile =>
+/** `isFromSandbox` marks a sandbox's stack file that the user hasn't changed here, so a newer one may replace it. */
+type StackFile = ImportedFile & { isFromSandbox?: true };
+
+const isFile = (value: unknown): value is StackFile =>
 	typeof value === 'object' &&
 	value !== null &&
 	['name', 'text'].every((key) => typeof Reflect.get(value, key) === 'string');
@@ -23,7 +28,7 @@ const isFile = (value: unknown): value is ImportedFile =>
  * continues while the user watches a replay.
  */
 class DrillState {
-	file = $state.raw<ImportedFile>(loadValue('drill', isFile) ?? { name: 'compose.yaml', text: '' });
+	file = $state.raw<StackFile>(loadValue('drill', isFile) ?? { name: 'compose.yaml', text: '' });
 	/**
 	 * Additional files that the stack file refers to. They aren't saved in the browser, because they may contain secrets.
 	 */
@@ -41,13 +46,37 @@ class DrillState {
 	 * Paths in the stack file that can't be matched to an uploaded file by name alone. The user can pick a file for each.
 	 */
 	unmatchedPaths = $state.raw<readonly string[]>([]);
+	/** The sandbox's stack that `file` began as. Like `extraFiles`, it isn't saved. */
+	deployed = $state.raw<DeployedStack>();
 	private client: WorkerClient | undefined;
 
 	get isOutdated(): boolean {
 		return this.report !== undefined && this.drilled.text !== this.file.text;
 	}
 
+	/** True if the stack file is the user's work on this page. */
+	get hasOwnFile(): boolean {
+		const { text, isFromSandbox } = this.file;
+		return text.trim() !== '' && text !== EXAMPLE && !isFromSandbox;
+	}
+
+	/** Replaces the stack file with a sandbox's. The files that the user has added here stay. */
+	useDeployed(stack: DeployedStack): void {
+		const { name, text, beside } = stack;
+		if (text !== this.file.text) {
+			this.end('idle');
+			this.report = this.progress = undefined;
+			this.unmatchedPaths = [];
+		}
+		const own = this.extraFiles.filter((file) => !this.deployed?.beside.includes(file));
+		this.extraFiles = [...own, ...beside.filter((file) => !own.some((one) => one.name === file.name))];
+		this.deployed = stack;
+		this.file = { name, text, isFromSandbox: true };
+		saveValue('drill', this.file);
+	}
+
 	edit(text: string, name = this.file.name): void {
+		if (text === this.file.text && name === this.file.name) return;
 		this.file = { name, text };
 		saveValue('drill', this.file);
 	}
@@ -61,7 +90,11 @@ class DrillState {
 		const isOnlyFile =
 			this.file.text.trim() === '' && files.length === 1 && !/dockerfile|\.env\b/i.test(files[0]!.name);
 		const stack = files.find((file) => file.name === name) ?? (isOnlyFile ? files[0] : undefined);
-		if (stack) this.edit(stack.text, stack.name);
+		if (stack) {
+			this.edit(stack.text, stack.name);
+			this.extraFiles = this.extraFiles.filter((file) => !this.deployed?.beside.includes(file));
+			this.deployed = undefined;
+		}
 		this.unmatchedPaths = [];
 		for (const file of files) if (file !== stack) this.addExtraFile(file);
 	}
@@ -76,7 +109,7 @@ class DrillState {
 		this.drilled = { ...this.file };
 		const [managers, workers] = SWARM_SIZES[this.swarm]!;
 		const beside = this.extraFiles.map(({ name, text }): [string, string] => [name, text]);
-		const request = { ...this.file, beside, managers, workers };
+		const request = { ...this.file, beside, variables: this.deployed?.variables ?? [], managers, workers };
 		const fail = (why: unknown): void => {
 			if (this.client !== client) return;
 			this.failure = why instanceof Error ? why.message : String(why);

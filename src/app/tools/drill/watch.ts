@@ -1,6 +1,8 @@
 import type { Run } from '../../../core/drill/report.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import type { ReportTexts } from './texts.ts';
+import { actionTimes } from '../../simulation/session/shared-actions.ts';
+import { watchedRuns } from './sandbox-stack.ts';
 
 /** Opens a test run in a sandbox, seeks to the start of the test, and starts playback. */
 export async function watch(run: Run, app: AppState, { drill, drillPage }: ReportTexts): Promise<void> {
@@ -11,8 +13,10 @@ export async function watch(run: Run, app: AppState, { drill, drillPage }: Repor
 	const active = (managers.find(({ name }) => name !== run.stopped) ?? managers[0]!).name;
 	const { route } = app.router;
 	app.workspace.setOpen('timeline', true);
+	const desk = { columns: { machines: [active], active }, sharedTimes: actionTimes(recording.inputs) };
 	// Open the run like a shared link, so that it doesn't replace one of the user's saved sandboxes.
-	const opened = app.openSession(recording, { isShared: true, desk: { columns: { machines: [active], active } } });
+	const opened = app.openSession(recording, { isShared: true, desk });
+	if (app.sandboxes.session) watchedRuns.add(app.sandboxes.session);
 	app.workspace.diagram.reset(run.type === 'leader' ? 'raft' : 'replicas');
 	app.workspace.showDiagram();
 	app.notices.note = {

@@ -1,7 +1,15 @@
 import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import { IMAGE_LABEL, serviceSpec } from './convert.ts';
 import { DEPRECATED, UNSUPPORTED } from './ignored.ts';
-import { checkImage, forbiddenText, ForbiddenOptionsError, loadCompose, optionsIn } from './load.ts';
+import {
+	checkImage,
+	forbiddenText,
+	ForbiddenOptionsError,
+	loadCompose,
+	optionsIn,
+	type ComposeSources
+} from './load.ts';
+import { lastDeploys } from './last-deploy.ts';
 import { configsOf, networksOf, secretsOf, serviceConfigs, serviceSecrets } from './objects.ts';
 import { composeSources } from './sources.ts';
 import { StackName } from './stack-name.ts';
@@ -24,7 +32,8 @@ import type { Process } from '../../sim/process.ts';
 export function* deploy(context: CommandContext): Process<number> {
 	const { flags } = context;
 	const stack = new StackName(context.args[0]!);
-	const file = yield* loadFile(context);
+	const sources = yield* composeSources(context);
+	const file = yield* loadFile(context, sources);
 	const resolve = flags.string('resolve-image');
 	if (!['always', 'changed', 'never'].includes(resolve)) {
 		throw new CliError(`Invalid option ${resolve} for flag --resolve-image`);
@@ -41,6 +50,13 @@ export function* deploy(context: CommandContext): Process<number> {
 	yield* createOrUpdate(context, 'secret', yield* secretsOf(context, file, stack));
 	yield* createOrUpdate(context, 'config', yield* configsOf(context, file, stack));
 	const ids = yield* deployServices(context, yield* specsOf(context, file, stack), stack, resolve);
+	const { machine, env } = context.sys;
+	lastDeploys.set(machine.sim, {
+		files: machine.files,
+		sources: sources.texts,
+		folder: sources.workingDirectory,
+		environment: new Map(env)
+	});
 	if (!flags.changed('detach') || flags.bool('detach')) return 0;
 	const errors = yield* waitForServices(context, ids, flags.bool('quiet'));
 	// If Ctrl-C cancelled the wait, exit successfully without reporting any errors.
@@ -49,8 +65,7 @@ export function* deploy(context: CommandContext): Process<number> {
 	return 0;
 }
 
-function* loadFile(context: CommandContext): Process<ComposeFile> {
-	const sources = yield* composeSources(context);
+function* loadFile(context: CommandContext, sources: ComposeSources): Process<ComposeFile> {
 	const contents = sources.files.map(({ content }) => content);
 	let file: ComposeFile;
 	try {

@@ -43,7 +43,7 @@ const FIRST_OWN_PORT = 28_000;
 const OWN_PATH = /^([.~]|\$\{?(PWD|HOME)\b|\/(home|Users)\/)/;
 const OWN_SETTINGS = /^\/(tmp|usr|etc)\/(?!localtime|timezone|hostname)/;
 const SCRIPT = 'drill-deploy.sh';
-const ADAPTED = 'drill.yaml';
+export const ADAPTED = 'drill.yaml';
 
 /** Plans the files, commands and stand-in images needed to deploy the stack on a fresh swarm. */
 export class Setup {

@@ -20,6 +20,7 @@ import {
 } from '../replicas/replicas.ts';
 import { isConstraint } from '../replicas/rules.ts';
 import { isWanted } from '../task-states.ts';
+import { attributed } from '../attribution.ts';
 
 /** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step, or the burst. */
 export interface IngressViewModel {
@@ -373,11 +374,9 @@ function ingressRequestOf(whole: JourneyView, view: ClusterView, hidesDiagnosis:
 	const failure = failureOf(journey);
 	return {
 		key: isVisitor ? `site ${site}` : requestKey(seq),
-		event: (failure && !isVeiled ? view.visitors.get(site)?.typicalFailure?.visit : undefined) ?? {
-			cause: 0,
-			...journey,
-			type: 'journey'
-		},
+		event:
+			(failure && !isVeiled ? view.visitors.get(site)?.typicalFailure?.visit : undefined) ??
+			attributed({ cause: 0, ...journey, type: 'journey' }, view.ownSince),
 		n: request?.n,
 		by,
 		from: named(from),

@@ -1,6 +1,7 @@
 // The types of a story: the few moments that explain one result. The sentences are in src/languages.
 import type { NodeSummary } from '../../trace-events.ts';
 import type { SeenEvent } from '../cluster.ts';
+import type { LostQuorum } from '../worst-news.ts';
 
 export type EventOf<T extends SeenEvent['type']> = Extract<SeenEvent, { type: T }>;
 
@@ -24,6 +25,7 @@ export type Statement =
 	| { is: 'elected after'; event: SeenEvent; leader: string; hadQuorum: boolean }
 	| { is: 'unanswered'; leader: string; silent: string[]; reached: number; needed: number }
 	| { is: 'overtaken'; leader: string; from: string | undefined; term: number }
+	| ({ is: 'no quorum' } & LostQuorum)
 	| { is: 'caught up'; task: string; node: string }
 	// New members
 	| { is: 'founded'; node: string }

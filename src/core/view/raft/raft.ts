@@ -33,6 +33,8 @@ export interface RaftViewModel {
 	replicas: ReplicasViewModel;
 	/** The latest exchange on each side of the network, until its lifetime is over. */
 	exchanges: Exchange[];
+	/** See `ClusterView.ownSince`. */
+	ownSince?: number;
 	messages: MessageView[];
 	log: RaftLog;
 	quorum: Quorum;
@@ -236,6 +238,7 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 		term: leader?.term ?? Math.max(0, ...managers.map((manager) => manager.term)),
 		replicas: rowsIn(view, shapeOf),
 		exchanges: exchangesIn(view, managers),
+		ownSince: view.ownSince,
 		messages: view.messages.filter(
 			(m) =>
 				names.includes(m.from) &&

@@ -19,6 +19,20 @@ export interface VolumeView {
 	seq: number;
 }
 
+export type EmptyStart = Extract<SeenEvent, { type: 'volume.empty' }>;
+
+/** Records a task's start without its data. A restart on the same volume isn't another loss. */
+export function reduceEmptyStarts(starts: Map<string, EmptyStart>, event: EmptyStart): void {
+	const key = `${event.task} ${event.kind === 'anonymous' ? '' : event.name}`;
+	const before = starts.get(key);
+	if (before?.where !== event.where || before.name !== event.name) starts.set(key, event);
+}
+
+/** Forgets a task's empty starts on other machines, so that its next one there is news again. */
+export function forgetEmptyStarts(starts: Map<string, EmptyStart>, task: string, where: string): void {
+	for (const [key, start] of starts) if (start.task === task && start.where !== where) starts.delete(key);
+}
+
 export function hasData({ count, isOfImage }: VolumeContent): boolean {
 	return count > 0 && !isOfImage;
 }

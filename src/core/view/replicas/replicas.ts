@@ -27,6 +27,7 @@ import { isUpdating, shortImage, Versions, type Difference } from '../versions.t
 import { visitorsStrips, type VisitorsStrip } from '../requests/visitors.ts';
 import { volumesOn, type VolumeMark } from './volumes.ts';
 import { sidesOf } from '../sides.ts';
+import { dataLosses, lostQuorumIn } from '../worst-news.ts';
 
 /** View model of the Replicas diagram and its text alternative. Times are in virtual ms. */
 export interface ReplicasViewModel {
@@ -39,6 +40,8 @@ export interface ReplicasViewModel {
 	abandoned: { machine: string; running: number }[];
 	/** True if there's no leader, so the data may be stale. */
 	isOld: boolean;
+	/** True if too few managers are left for a majority, even if the leader hasn't noticed yet. */
+	hasLostQuorum?: true;
 	/** The services, in order of creation. */
 	services: ServiceBand[];
 	/** One row for each node and for each machine outside the swarm, in machine order. */
@@ -260,6 +263,7 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 		inSwarm: (store?.nodes.size ?? 0) > 0,
 		abandoned: store ? [] : abandonedIn(view),
 		isOld: (store?.nodes.size ?? 0) > 0 && !view.leader(),
+		...(lostQuorumIn(view) && { hasLostQuorum: true }),
 		services: bands,
 		nodeRows,
 		waiting: waiting.sort((a, b) => byName(a.name, b.name)),
@@ -407,6 +411,7 @@ function rowsOf(
 	const labelsOf = usedLabels(services, view.lessonLabels);
 	const reservations = reservationsByNode(nodes, services, [...(store?.tasks.values() ?? [])]);
 	const linkOf = managerLinks(view);
+	const losses = dataLosses(view);
 	const sides = view.partition.length > 0 ? sidesOf(view) : [];
 	const placeOf = (mark: MachineMark): Pick<NodeRow, 'mark' | 'isOutside' | 'link' | 'side'> => ({
 		mark,
@@ -424,7 +429,7 @@ function rowsOf(
 			downAt: isSilent ? downAt(view, node.id) : undefined,
 			labels: labelsOf(node),
 			reservations: reservations.get(node.id),
-			volumes: mark.isFormer ? [] : volumesOn(view, mark.machine, services),
+			volumes: mark.isFormer ? [] : volumesOn(view, mark.machine, services, losses),
 			containers: node === lastOf.get(node.hostname) ? containersOn(view, mark.machine) : [],
 			...splitHistory(marksOf.get(node.id) ?? [], open)
 		});
@@ -441,7 +446,7 @@ function rowsOf(
 			tasks: [],
 			history: [],
 			containers: containersOn(view, name),
-			volumes: volumesOn(view, name, services)
+			volumes: volumesOn(view, name, services, losses)
 		});
 	}
 	return nodeRows.sort((a, b) => rank(a.mark.machine) - rank(b.mark.machine));

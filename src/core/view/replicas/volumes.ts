@@ -3,6 +3,7 @@ import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
 import { taskOfContainer } from '../text/names.ts';
 import { hasData, usersOf } from '../reducers/volumes.ts';
+import type { DataLoss } from '../worst-news.ts';
 
 /** The display state of a volume on one machine. */
 export interface VolumeMark {
@@ -16,6 +17,8 @@ export interface VolumeMark {
 	isNew: boolean;
 	/** True if another machine has a separate volume with the same name, and both contain data. */
 	isLocalCopy?: true;
+	/** Set if `task` has started empty on this volume, or has left its data in it. */
+	loss?: { is: 'empty' | 'left'; task: string };
 	/** Names of the tasks and containers that are using the volume. */
 	users: string[];
 	/** The last task that used the volume, or '' if there's none. */
@@ -29,7 +32,12 @@ export interface VolumeMark {
  * Returns a machine's volumes, those with data first. Omits anonymous volumes and bind mounts that are empty and
  * unused.
  */
-export function volumesOn(view: ClusterView, where: string, services: readonly ServiceSummary[]): VolumeMark[] {
+export function volumesOn(
+	view: ClusterView,
+	where: string,
+	services: readonly ServiceSummary[],
+	losses: readonly DataLoss[] = []
+): VolumeMark[] {
 	const machine = view.machines.get(where);
 	// A manager's view has no volumes, because managers don't track what's on the nodes' disks.
 	if (!machine || view.seenBy !== '') return [];
@@ -47,6 +55,9 @@ export function volumesOn(view: ClusterView, where: string, services: readonly S
 				const namesake = other !== machine && other.volumes.get(name);
 				return namesake && hasData(namesake.content);
 			});
+		const empty = losses.find(({ event }) => event.where === where && event.name === name);
+		const left = losses.find(({ event, leftIn }) => event.left.where === where && leftIn === name);
+		const task = (empty ?? left)?.event.task;
 		return {
 			machine: where,
 			name,
@@ -55,6 +66,7 @@ export function volumesOn(view: ClusterView, where: string, services: readonly S
 			hasData: hasData(content),
 			isNew,
 			...(isLocalCopy && { isLocalCopy }),
+			...(task && { loss: { is: empty ? 'empty' : 'left', task } }),
 			users,
 			lastUser,
 			order,

@@ -53,6 +53,12 @@ const statements: Statements = {
 			? `, which led to an election: ${leader} became leader`
 			: `, so the swarm has a quorum again: ${leader} became leader`
 	],
+	'no quorum': ({ running, of, needed }) => [
+		'The swarm has lost its quorum',
+		of === 1
+			? ": its only manager isn't available"
+			: `: it needs ${needed} of its ${of} managers, and has ${running === 0 ? 'none' : `only ${running}`}`
+	],
 	unanswered: ({ leader, silent, reached, needed }) => [
 		`${leader} got no answer from ${listSome(silent)}`,
 		`, which left it with ${reached} of the ${needed} managers that a quorum needs`

@@ -36,6 +36,7 @@ export const replicas = {
 	name: 'Replicas diagram',
 	/** The title of the desired state, longest first. */
 	wanted: (managers: number): string[] => [managers === 1 ? 'The manager wants' : 'The managers want', 'Wanted'],
+	noQuorum: ['No quorum, so nothing can change', 'No quorum'],
 	leaderless: ['No leader, so nothing can change', 'No leader'],
 	noServices: 'No services',
 	noSwarm: 'No swarm yet',

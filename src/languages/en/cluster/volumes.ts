@@ -12,6 +12,9 @@ function content({ unit, count: n, rows, isOfImage }: VolumeContent): string {
 	return `${count(n, UNITS[unit])}${isOfImage ? ' from the image' : more}`;
 }
 
+/** Counts what people would miss: a database's rows, if it has any. */
+const amount = ({ unit, count: n, rows }: VolumeContent): string => (rows ? count(rows, 'row') : count(n, UNITS[unit]));
+
 function called(name: string, kind: VolumeKind): string {
 	if (kind === 'anonymous') return 'an anonymous volume';
 	return name.startsWith('/') ? `the directory ${name}` : `the ${name} volume`;
@@ -33,12 +36,18 @@ export const volumes = {
 		];
 		return [...facts, volume.users.length === 0 && 'not in use'].filter((fact) => fact !== false).join(', ');
 	},
+	/** Labels for the two volumes of a task that has started without its data, longest first. */
+	loss: {
+		empty: (_: VolumeContent): string[] => ['started empty'],
+		left: (inIt: VolumeContent): string[] => [`${amount(inIt)} left behind`, `${amount(inIt)} left`]
+	},
 	use: ({ users, lastUser }: VolumeMark): string =>
 		users.length > 0 ? `used by ${list(users)}` : `not in use${lastUser && `, last used by ${lastUser}`}`,
 	more: (n: number): string => `${n} more`,
 	label(volume: VolumeMark): string {
-		const { name, kind, machine } = volume;
-		const what = `${called(name, kind)} on ${machine}${kind === 'shared' ? ', which is shared over NFS,' : volume.isLocalCopy ? ", which isn't shared," : ''}`;
+		const { name, kind, machine, loss } = volume;
+		const lost = loss && `, which ${loss.task} ${loss.is === 'empty' ? 'found empty' : 'left behind'},`;
+		const what = `${called(name, kind)} on ${machine}${lost ?? (kind === 'shared' ? ', which is shared over NFS,' : volume.isLocalCopy ? ", which isn't shared," : '')}`;
 		const use = volume.users.length > 0 ? `is used by ${list(volume.users)}` : "isn't in use";
 		return `${what.charAt(0).toUpperCase()}${what.slice(1)} has ${content(volume.content)}, and ${use}.`;
 	},
@@ -52,12 +61,9 @@ export const volumeEvents: Pick<Sentences, 'volume' | 'volume.empty'> = {
 	volume: ({ where, name, kind, content: inIt }) =>
 		`${called(name, kind)} on ${where} ${inIt ? `has ${content(inIt)}` : 'was removed'}`,
 	'volume.empty'({ task, where, name, kind, left }) {
-		const what =
-			kind === 'bind' ? 'an empty directory' : kind === 'anonymous' ? 'a new, empty volume' : 'an empty volume';
-		const there =
-			left.where === where || kind === 'anonymous'
-				? `in the old ${kind === 'bind' ? 'directory' : 'volume'} on ${left.where}`
-				: `on ${left.where}`;
-		return `${task} left its data ${there} and started with ${what}${kind === 'bind' ? `, ${name},` : ''} on ${where}`;
+		const how = kind === 'bind' ? `with an empty ${name}` : 'empty';
+		const old =
+			left.where === where || kind === 'anonymous' ? `in the old ${kind === 'bind' ? 'directory' : 'volume'} ` : '';
+		return `${task} started ${how} on ${where}, and left ${amount(left.content)} behind ${old}on ${left.where}`;
 	}
 };

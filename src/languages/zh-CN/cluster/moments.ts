@@ -54,6 +54,12 @@ export const moments: typeof english = {
 			event,
 			`，${hadQuorum ? '这引发了一次选举' : '集群重新达到法定人数'}：${leader} 成为领导者`
 		],
+		'no quorum': ({ running, of, needed }) => [
+			'集群失去了法定人数',
+			of === 1
+				? '：唯一的管理节点不可用'
+				: `：${of} 个管理节点里需要 ${needed} 个，现在${running === 0 ? '一个也没有' : `只有 ${running} 个`}`
+		],
 		unanswered: ({ leader, silent, reached, needed }) => [
 			`${leader} 收不到 ${listSome(silent)}的回应`,
 			`，法定人数是 ${needed}，算上它自己却只剩 ${reached} 个管理节点`

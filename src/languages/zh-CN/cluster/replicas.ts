@@ -34,6 +34,7 @@ function rule(one: Rule): string {
 export const replicas: ClusterTexts['replicas'] = {
 	name: '副本图',
 	wanted: () => ['期望状态', '期望'],
+	noQuorum: ['凑不够法定人数，什么都改不了', '法定人数不足'],
 	leaderless: ['没有领导者，什么都改不了', '没有领导者'],
 	noServices: '没有服务',
 	noSwarm: '还没有集群',

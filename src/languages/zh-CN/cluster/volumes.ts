@@ -19,6 +19,10 @@ function content({ unit, count, rows, isOfImage }: VolumeContent): string {
 	return `${count} ${measure}${isOfImage ? '镜像自带的' : ''}${noun}${rows === undefined ? '' : `、${rows} 行数据`}`;
 }
 
+/** Counts what people would miss: a database's rows, if it has any. */
+const amount = ({ unit, count, rows }: VolumeContent): string =>
+	rows ? `${rows} 行数据` : `${count} ${UNITS[unit].join('')}`;
+
 /** Describes what a volume contains, such as '数据卷 data 里有 3 篇文章'. */
 function holds(name: string, kind: VolumeKind, inIt: VolumeContent): string {
 	return `${called(name, kind)}里${inIt.count === 0 ? '' : '有 '}${content(inIt)}`;
@@ -44,11 +48,16 @@ export const volumes: ClusterTexts['volumes'] = {
 		];
 		return [...facts, volume.users.length === 0 && '未使用'].filter((fact) => fact !== false).join('，');
 	},
+	loss: {
+		empty: () => ['启动时是空的', '空卷启动'],
+		left: (inIt) => [`${amount(inIt)}留在这里`, `遗留 ${amount(inIt)}`]
+	},
 	use: ({ users, lastUser }: VolumeMark): string =>
 		users.length > 0 ? `${list(users)} 正在使用` : `未使用${lastUser && `，上次由 ${lastUser} 使用`}`,
 	more: (n: number): string => `另有 ${n} 个`,
-	label({ name, kind, machine, users, isLocalCopy, content: inIt }: VolumeMark): string {
-		return `${machine} 上的${holds(name, kind, inIt)}，${isLocalCopy ? '不与其他节点共享，' : ''}${users.length > 0 ? `${list(users)} 正在使用` : '目前没有容器使用'}。`;
+	label({ name, kind, machine, users, isLocalCopy, loss, content: inIt }: VolumeMark): string {
+		const lost = loss ? `${loss.task} ${loss.is === 'empty' ? '启动时它是空的' : '没能带走这些数据'}，` : '';
+		return `${machine} 上的${holds(name, kind, inIt)}，${lost}${isLocalCopy ? '不与其他节点共享，' : ''}${users.length > 0 ? `${list(users)} 正在使用` : '目前没有容器使用'}。`;
 	},
 	many: (all: number, withData: number): string =>
 		`共有 ${all} 个数据卷，${withData === 0 ? '都没有数据' : `其中 ${withData} 个有数据`}。`,
@@ -59,8 +68,8 @@ export const volumeEvents: Pick<Sentences, 'volume' | 'volume.empty'> = {
 	volume: ({ where, name, kind, content: inIt }) =>
 		`${where} 上的${inIt ? holds(name, kind, inIt) : `${called(name, kind)}已删除`}`,
 	'volume.empty'({ task, where, name, kind, left }) {
-		const what = kind === 'bind' ? `空目录 ${name} ` : '一个空的数据卷';
+		const what = kind === 'bind' ? `空目录 ${name} ` : '空数据卷';
 		const there = left.where === where || kind === 'anonymous' ? `的旧${kind === 'bind' ? '目录' : '卷'}里` : '上';
-		return `${task} 的数据留在了 ${left.where} ${there}，它在 ${where} 上用${what}启动了`;
+		return `${task} 在 ${where} 上用${what}启动了，原来的 ${amount(left.content)}留在了 ${left.where} ${there}`;
 	}
 };

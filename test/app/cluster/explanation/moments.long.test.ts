@@ -60,7 +60,10 @@ describe('an election', () => {
 	it('ends without a leader if the majority is gone', () => {
 		const { story, headline, told } = swarm();
 		story.do('fault power off mgr3', 0).do('fault power off mgr1', 60);
-		expect(headline()).toBe("mgr2 couldn't win the election: it only got 1 of the 2 votes it needed");
+		expect(headline()).toBe('The swarm has lost its quorum: it needs 2 of its 3 managers, and has only 1');
+		expect(watchNews(story.world).sentences(told()!).at(-1)).toBe(
+			"mgr2 couldn't win the election: it only got 1 of the 2 votes it needed"
+		);
 		expect(
 			told()!
 				.moments.at(-1)!

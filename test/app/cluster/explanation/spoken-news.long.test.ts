@@ -48,12 +48,14 @@ it('reads out results, failures and their reasons, but not the steps on the way 
 	]);
 });
 
-it('says once who won an election, and once that elections keep failing', () => {
+it('says once who won an election, and once that the quorum is lost', () => {
 	const hear = listenTo(Story.swarm(3, 0).do('true', 10));
 	const winners = hear('fault power off mgr1', 60).filter((text) => text.includes('became leader'));
 	expect(winners).toEqual([expect.stringMatching(/^mgr[23] became leader/)]);
 	const rounds = hear(`fault power off ${winners[0]!.slice(0, 4)}`, 120);
-	expect(rounds.filter((text) => text.includes("couldn't win"))).toHaveLength(1);
+	expect(rounds.filter((text) => /lost its quorum|couldn't win/.test(text))).toEqual([
+		expect.stringContaining('lost its quorum')
+	]);
 });
 
 it("doesn't read out every round of a crash loop", () => {

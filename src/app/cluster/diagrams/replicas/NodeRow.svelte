@@ -72,6 +72,7 @@
 			data-mark="volume {volume.machine} {volume.name}"
 			data-menu="volume"
 			data-seq={volume.seq}
+			data-loss={volume.loss?.is}
 			role="graphics-symbol"
 			aria-label={texts.volumes.label(volume)}
 		>
@@ -83,6 +84,10 @@
 				)})"
 			>
 				<Cylinder {volume} />
+				{#if volume.loss}
+					<path class="warning" d="M4-2.5 9.5 7.5h-11z" />
+					<path class="exclamation" d="M4 1v2.5m0 2.2v.1" />
+				{/if}
 			</g>
 			<Labels {labels} />
 			<rect class="ring" x="-1" y="-1" width={box.width + 2} height={box.height + 2} rx="5" />
@@ -143,6 +148,22 @@
 
 	.hit {
 		fill: transparent;
+	}
+
+	[data-loss] .hit {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+		stroke-dasharray: 3 2;
+	}
+
+	.warning {
+		fill: var(--bad-ink);
+		stroke-width: 1;
+	}
+
+	.exclamation {
+		stroke: var(--panel);
+		stroke-width: 1.4;
 	}
 
 	.volume:hover .hit {

@@ -277,8 +277,8 @@ function head({ view, isAsked }: Scene, lines: Lines, detail: Detail, { replicas
 		x: first.x + (i + 0.5) * MANAGER,
 		y: first.y + height / 2
 	}));
-	if (view.isOld)
-		lines.add(t.leaderless[detail.hasNotes && !isAsked && lines.width > 90 ? 0 : 1]!, sans(11, 600), 'bad');
+	const trouble = view.hasLostQuorum ? t.noQuorum : view.isOld && t.leaderless;
+	if (trouble) lines.add(trouble[detail.hasNotes && !isAsked && lines.width > 90 ? 0 : 1]!, sans(11, 600), 'bad');
 	const bottom = lines.y;
 	// This line takes no room, because it's only there while no service needs any.
 	if (view.services.length === 0) lines.add(t.noServices, sans(11), 'quiet', { height: NOTE_LINE + 2 });

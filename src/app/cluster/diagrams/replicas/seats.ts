@@ -148,7 +148,18 @@ export function volumeItem(
 		labels.push(labelAt(text, end + (labels.length > 0 ? 6 : 2), height / 2, font, tone));
 		end = labels.at(-1)!.x + labels.at(-1)!.width;
 	};
-	if (label === 'name') {
+	if (volume.loss && label !== 'none') {
+		// What has happened to the data matters more than the volume's name.
+		const wordings = t.loss[volume.loss.is](volume.content);
+		const needed = end + 14 + widthIn(wordings[0]!, sans(11, 600));
+		if (label === 'name')
+			append(
+				names.filter((name) => needed + widthIn(name, mono(11, 500)) <= most),
+				mono(11, 500),
+				'ink'
+			);
+		append(label === 'name' ? wordings : wordings.slice(-1), sans(11, 600), 'bad');
+	} else if (label === 'name') {
 		append(names, mono(11, 500), 'ink');
 		append(
 			[t.facts(volume), t.content(volume.content)],

@@ -16,6 +16,8 @@ export interface DrillRequest {
 	 * by path.
 	 */
 	beside: [name: string, text: string][];
+	/** The variables with which the stack was deployed in the sandbox. */
+	variables?: [name: string, value: string][];
 	managers: number;
 	workers: number;
 }
@@ -35,14 +37,14 @@ let wanted: string[] = [];
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const plain = (path: string): string => path.replace(/^(\.\/)+/, '');
 
-function begin({ name, text, beside, managers, workers }: DrillRequest): ReturnType<typeof drill> {
+function begin({ name, text, beside, variables, managers, workers }: DrillRequest): ReturnType<typeof drill> {
 	const files = new Map(beside);
 	const named = new Set<string>();
 	const order: DrillInput = {
 		name,
 		text,
 		read: (path) => void named.add(plain(path)),
-		variable: () => undefined,
+		variable: (key) => variables?.find(([one]) => one === key)?.[1],
 		swarm: emptySwarm(DEFAULT_ERA, { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(managers, workers) }),
 		isOwnSwarm: false,
 		// Only treat the machine count as the user's choice if it differs from the default.
