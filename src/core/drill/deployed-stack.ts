@@ -24,7 +24,7 @@ const nameOf = (path = 'compose.yaml'): string => path.slice(path.lastIndexOf('/
 
 /** Returns the file of the last `docker stack deploy` as it is now, or as it was deployed if it no longer exists. */
 export function deployedStack(sim: Sim): DeployedStack | undefined {
-	const deploy = lastDeploys.get(sim);
+	const deploy = lastDeploys.get(sim.trace);
 	const [first, ...others] = deploy?.sources ?? [];
 	// A drill's own run deploys an adapted copy of the user's file.
 	if (!deploy || !first || nameOf(first.path) === ADAPTED) return undefined;

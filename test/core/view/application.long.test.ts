@@ -211,7 +211,9 @@ it("a blog is shown with its stack and posts, and missing posts are traced to th
 	expect(en.sentence).toMatch(/Visitors to \/\. Failing for .*: \d+ of \d+ requests failed/);
 	expect(en.tables.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells)).join()).toContain('contain "Hello world"');
 	expect(en.tables.map(({ caption }) => caption)).toEqual(['Tasks', 'Nodes', 'Services', 'Volumes', 'Visitors to /']);
-	expect(zh.sentence).toContain(`${first} 上的数据卷 site_data 里有 1 篇文章，目前没有容器使用。`);
+	expect(zh.sentence).toContain(
+		`${first} 上的数据卷 site_data 里有 1 篇文章，site_db.1 没能带走这些数据，目前没有容器使用。`
+	);
 	expect(zh.tables.map(({ rows }) => rows.length)).toEqual(en.tables.map(({ rows }) => rows.length));
 
 	// With a second stack, the short name "db" would be ambiguous.

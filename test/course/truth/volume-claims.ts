@@ -34,6 +34,20 @@ const SENTENCE =
 	/^(?:An anonymous volume|The directory (\S+)|The (\S+) volume) on (\w+)(?:, which [^,]*,)? has (.+), and (?:isn't in use|is used by (.+?))\.?$/;
 
 export const VOLUME_CLAIMS: Claim[] = [
+	claim(
+		'volume',
+		/^(\S+) started (?:empty|with an empty \S+) on (\w+), and left (\d+) (\w+?)s? behind (?:in the old \w+ )?on (\w+)$/,
+		(real, [task, machine, n, unit, old]) =>
+			real
+				.events('volume.empty')
+				.some(
+					({ left, ...start }) =>
+						start.task === task &&
+						start.where === machine &&
+						left.where === old &&
+						(unit === 'row' ? left.content.rows : left.content.count) === Number(n)
+				)
+	),
 	claim('volume', SENTENCE, (real, [path, name, machine, content, users]) =>
 		isVolume(real, machine, path || name, content, users)
 	),

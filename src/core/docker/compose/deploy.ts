@@ -51,7 +51,7 @@ export function* deploy(context: CommandContext): Process<number> {
 	yield* createOrUpdate(context, 'config', yield* configsOf(context, file, stack));
 	const ids = yield* deployServices(context, yield* specsOf(context, file, stack), stack, resolve);
 	const { machine, env } = context.sys;
-	lastDeploys.set(machine.sim, {
+	lastDeploys.set(machine.sim.trace, {
 		files: machine.files,
 		sources: sources.texts,
 		folder: sources.workingDirectory,

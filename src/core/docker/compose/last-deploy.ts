@@ -12,4 +12,5 @@ export interface StackDeploy {
 	environment: ReadonlyMap<string, string>;
 }
 
-export const lastDeploys = new WeakMap<Sim, StackDeploy>();
+/** The key is the world's trace, because each machine has a `Sim` with a clock of its own. */
+export const lastDeploys = new WeakMap<Sim['trace'], StackDeploy>();

@@ -85,8 +85,8 @@
 			>
 				<Cylinder {volume} />
 				{#if volume.loss}
-					<path class="warning" d="M4-2.5 9.5 7.5h-11z" />
-					<path class="exclamation" d="M4 1v2.5m0 2.2v.1" />
+					<path class="warning" d="M2.5-2.5 8 7.5H-3z" />
+					<path class="exclamation" d="M2.5 1v2.5m0 2.2v.1" />
 				{/if}
 			</g>
 			<Labels {labels} />
