@@ -160,7 +160,7 @@ it('with a finger, a failed request leads to its cause, a waiting task to its er
 	// Later events (the task starting, requests failing) must not replace this explanation.
 	await expect
 		.poll(() => page.locator('#explanation').textContent())
-		.toContain('web.1 started empty on mgr2, and left 2 files behind on wrk1');
+		.toContain('web.1 started empty on mgr2, and left 2 files on wrk1');
 	// Pause, because the requests' marks move, and a tap only presses what it began on.
 	await pauseClock(page);
 	await waitForLayout(page);

@@ -24,8 +24,7 @@ const volumesOf = (view: ClusterView): string[] =>
 			(one) => `${one.machine} ${one.kind} ${one.hasData ? 'filled' : 'hollow'}: ${CLUSTER_TEXTS.en.volumes.facts(one)}`
 		)
 	);
-const leftBehind = (story: Story): string[] =>
-	story.lines().filter((line) => / started .*, and left .* behind /.test(line));
+const leftBehind = (story: Story): string[] => story.lines().filter((line) => / started .*, and left \d+ /.test(line));
 
 const ON_WORKERS = '--constraint node.role==worker';
 const POSTGRES = '-e POSTGRES_PASSWORD=x postgres:16';
@@ -62,9 +61,7 @@ describe('volumes', () => {
 		);
 		expect(leftBehind(story)).toHaveLength(1);
 		expect(leftBehind(story)[0]).toMatch(
-			new RegExp(
-				`^db.1 started empty on ${second}, and left 3 rows behind on ${first} because .*${first}.* you cut the power`
-			)
+			new RegExp(`^db.1 started empty on ${second}, and left 3 rows on ${first} because .*${first}.* you cut the power`)
 		);
 		expect(story.lines('db.1 在', 'zh-CN').find((line) => line.includes('留在了'))).toContain(
 			`db.1 在 ${second} 上用空数据卷启动了，原来的 3 行数据留在了 ${first} 上，因为`
@@ -83,34 +80,34 @@ describe('volumes', () => {
 	});
 
 	it.each([
-		['anonymous', POSTGRES, TABLE, '1 table with 3 rows', 'empty on SECOND, and left 3 rows behind in the old volume'],
+		['anonymous', POSTGRES, TABLE, '1 table with 3 rows', 'empty on SECOND, and left 3 rows in the old volume'],
 		[
 			'named',
 			'--mount src=data,dst=/data redis:7 --appendonly yes',
 			'redis-cli mset a 1 b 2',
 			'2 keys',
-			'empty on SECOND, and left 2 keys behind'
+			'empty on SECOND, and left 2 keys'
 		],
 		[
 			'named',
 			'--mount src=data,dst=/data/db mongo:7',
 			`mongosh --eval 'db.notes.insertOne({n: 1})'`,
 			'1 document',
-			'empty on SECOND, and left 1 document behind'
+			'empty on SECOND, and left 1 document'
 		],
 		[
 			'named',
 			'--mount src=site,dst=/usr/share/nginx/html nginx',
 			'touch /usr/share/nginx/html/mine',
 			'3 files',
-			'empty on SECOND, and left 3 files behind'
+			'empty on SECOND, and left 3 files'
 		],
 		[
 			'bind',
 			'--mount type=bind,src=/srv/db,dst=/data nginx',
 			'touch /data/mine',
 			'1 file',
-			'with an empty /srv/db on SECOND, and left 1 file behind'
+			'with an empty /srv/db on SECOND, and left 1 file'
 		]
 	])('%s, with %s', (kind, options, command, content, empty) => {
 		const { story, first, second } = database(options, command);
@@ -201,7 +198,7 @@ it("a blog is shown with its stack and posts, and missing posts are traced to th
 	expect(strip!.lastFailure!.failure.why).toBe('content');
 	const chain = story.chain("A visitor's request");
 	expect(chain[0]).toContain('cut the power');
-	expect(chain.at(-2)).toMatch(/site_db\.1 started empty on \w+, and left 1 post behind/);
+	expect(chain.at(-2)).toMatch(/site_db\.1 started empty on \w+, and left 1 post/);
 
 	const [en, zh] = [replicasText(modelOf(story), 'en'), replicasText(modelOf(story), 'zh-CN')];
 	expect(en.sentence).toMatch(/The site stack has the services site_\w+ and site_\w+\./);

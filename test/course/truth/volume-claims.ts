@@ -36,7 +36,7 @@ const SENTENCE =
 export const VOLUME_CLAIMS: Claim[] = [
 	claim(
 		'volume',
-		/^(\S+) started (?:empty|with an empty \S+) on (\w+), and left (\d+) (\w+?)s? behind (?:in the old \w+ )?on (\w+)$/,
+		/^(\S+) started (?:empty|with an empty \S+) on (\w+), and left (\d+) (\w+?)s? (?:in the old \w+ )?on (\w+)$/,
 		(real, [task, machine, n, unit, old]) =>
 			real
 				.events('volume.empty')

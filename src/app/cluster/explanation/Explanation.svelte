@@ -120,7 +120,8 @@
 		// The second part says what follows from the event, such as the new quorum, and an open question may ask just that.
 		const parts: TwoParts = [main, workspace.step() && lessonNav.guide.isAsked ? '' : rest];
 		const isOngoing =
-			event.type === 'scheduler.wait' || event.type === 'visit' || (event.type === 'journey' && event.count === 0);
+			['scheduler.wait', 'visit', 'volume.empty'].includes(event.type) ||
+			(event.type === 'journey' && event.count === 0);
 		return { parts, time: headline.is === 'event' ? headline.event.t : event.t, isOngoing };
 	});
 

@@ -64,6 +64,6 @@ export const volumeEvents: Pick<Sentences, 'volume' | 'volume.empty'> = {
 		const how = kind === 'bind' ? `with an empty ${name}` : 'empty';
 		const old =
 			left.where === where || kind === 'anonymous' ? `in the old ${kind === 'bind' ? 'directory' : 'volume'} ` : '';
-		return `${task} started ${how} on ${where}, and left ${amount(left.content)} behind ${old}on ${left.where}`;
+		return `${task} started ${how} on ${where}, and left ${amount(left.content)} ${old}on ${left.where}`;
 	}
 };

@@ -13,7 +13,7 @@ import { watchNews } from './news.ts';
 import { lostQuorumIn } from '../../../../src/core/view/worst-news.ts';
 
 const TABLE = `psql -U postgres -c "create table notes (n int); insert into notes values (1), (2), (3)"`;
-const LOSS = 'db.1 started empty on wrk2, and left 3 rows behind on wrk1';
+const LOSS = 'db.1 started empty on wrk2, and left 3 rows on wrk1';
 const DRAIN = 'docker node update --availability drain wrk1';
 
 /** Runs a database with three rows on wrk1, beside a later service that takes longer to start and has visitors. */
