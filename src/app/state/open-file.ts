@@ -1,4 +1,6 @@
+import { puzzleIn } from '../../core/world/puzzle.ts';
 import type { BranchedRecording } from '../simulation/session/branched-recording.ts';
+import { actionTimes } from '../simulation/session/shared-actions.ts';
 import { RECORDINGS } from '../work/saving/lazy.ts';
 import type { AppState } from './app-state.svelte.ts';
 import { SHARE_TEXTS } from '../work/links/texts.ts';
@@ -42,7 +44,11 @@ export async function openFile(app: AppState, file: File): Promise<void> {
 	}
 	await app.openSession(recording, {
 		...(lesson && { lesson }),
-		...(branches && { desk: { branches } }),
+		desk: {
+			...(branches && { branches }),
+			// Other files are usually the user's own.
+			...(puzzleIn(recording.inputs) && { sharedTimes: actionTimes(recording.inputs) })
+		},
 		...(isAssigned ? { isShared: true, played: lesson.steps.map(({ id }) => id) } : { played: playedSteps(recording) })
 	});
 }

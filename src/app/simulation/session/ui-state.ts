@@ -22,6 +22,8 @@ export interface SessionUiState extends SavedPanes {
 	notes: SavedNotes;
 	files: SavedEditorState;
 	branches?: SavedBranches;
+	/** See `Session.sharedTimes`. */
+	sharedTimes?: readonly number[] | undefined;
 	/** What to display during the replay. Only set for sessions that are resumed from storage. */
 	preview?: Preview;
 	/** If the session demonstrates an error, the ID of that error's entry. */
@@ -29,10 +31,12 @@ export interface SessionUiState extends SavedPanes {
 	puzzleEnd?: PuzzleEnd | undefined;
 }
 
-export function uiStateOf({ terminals, web, notes, playback, files, errorEntry, puzzleEnd }: Session): SessionUiState {
+export function uiStateOf(session: Session): SessionUiState {
+	const { terminals, web, notes, playback, files, errorEntry, sharedTimes, puzzleEnd } = session;
 	const { columns, pane } = terminals;
 	const state: SessionUiState = {
 		columns,
+		sharedTimes,
 		web: web.serialize(),
 		playing: playback.shouldResume,
 		speed: playback.speed,
