@@ -44,7 +44,11 @@ interface AppOverrides {
 export class AppState implements AppContext {
 	readonly settings: Settings;
 	readonly notices = new Notices();
-	readonly workspace: Workspace = new Workspace(() => this.shownStep, new DiagramChoice(() => this.diagramSetting), () => !this.mayRewindIncident && (this.session?.isCauseHidden ?? false));
+	readonly workspace: Workspace = new Workspace(
+		() => this.shownStep,
+		new DiagramChoice(() => this.diagramSetting),
+		() => !this.mayRewindIncident && (this.session?.isCauseHidden ?? false)
+	);
 	readonly router = new Router(new Address(), (route, isCurrent) => this.show(route, isCurrent));
 	readonly course: Course;
 	readonly visit: Visit;

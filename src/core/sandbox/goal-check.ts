@@ -24,7 +24,9 @@ export function checkOf(goal: PuzzleGoal, world: World, then: Snapshot): GoalChe
 		case 'quorum':
 			return ({ swarm, services, nodes }) => {
 				if (!swarm.quorum) return { kind: 'leaderless' };
-				const isSameSwarm = Object.values(nodes).some(({ id }) => Object.values(then.nodes).some((old) => old.id === id));
+				const isSameSwarm = Object.values(nodes).some(({ id }) =>
+					Object.values(then.nodes).some((old) => old.id === id)
+				);
 				const missing = Object.keys(then.services).filter((name) => !services[name]);
 				return isSameSwarm || missing.length === 0 ? undefined : { kind: 'emptySwarm', services: missing };
 			};

@@ -44,7 +44,8 @@ export class ServiceWatch {
 			const hosts = this.runningOf(name).flatMap((one) => (this.containerIds.has(one.id) ? [] : one.machine.hostname));
 			const nodes = [...new Set(hosts)];
 			if (nodes.length === 1 && nodes[0] === machine) stays.returned.push(name);
-			else if (nodes.length > 0) moves.set(nodes.join(), { services: [...(moves.get(nodes.join())?.services ?? []), name], nodes });
+			else if (nodes.length > 0)
+				moves.set(nodes.join(), { services: [...(moves.get(nodes.join())?.services ?? []), name], nodes });
 			else if (before.services[name]!.mode === 'global' && !this.shortage(name, now)) stays.global.push(name);
 		}
 		for (const move of moves.values()) all.push({ kind: 'moved', ...move });
@@ -75,7 +76,9 @@ export class ServiceWatch {
 	}
 
 	private runningOf(service: string): ReturnType<typeof containersOf> {
-		return containersOf(this.machines.inside, service).filter(({ state, machine }) => state === 'running' && machine.isOn);
+		return containersOf(this.machines.inside, service).filter(
+			({ state, machine }) => state === 'running' && machine.isOn
+		);
 	}
 
 	/** Returns undefined unless the service has one replica, which is a Redis that answers without a password. */

@@ -103,7 +103,9 @@ function* cause({ machine, mishap }: Question, machines: WorldMachines): Play<st
 /** Returns true if most managers are running, whether or not they've elected a leader yet. */
 function hasMajority({ cluster }: WorldMachines): boolean {
 	const managers = cluster.managers();
-	const running = managers.filter((name) => cluster.rafts.get(name)?.role !== 'stopped' && !cluster.machine(name).paused);
+	const running = managers.filter(
+		(name) => cluster.rafts.get(name)?.role !== 'stopped' && !cluster.machine(name).paused
+	);
 	return running.length > managers.length / 2;
 }
 

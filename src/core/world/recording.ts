@@ -122,7 +122,12 @@ export function readRecording(text: string): Recording {
 	const record = object(value, 'file');
 	if (!('version' in record) || !('inputs' in record)) throw new RecordingError('not a recording', 'version, inputs');
 	const { version } = record;
-	if (typeof version !== 'number' || !Number.isInteger(version) || version < RECORDING_VERSION || version > PUZZLE_VERSION)
+	if (
+		typeof version !== 'number' ||
+		!Number.isInteger(version) ||
+		version < RECORDING_VERSION ||
+		version > PUZZLE_VERSION
+	)
 		throw new RecordingError('other version', String(version));
 	const cluster = object(record['cluster'], 'cluster');
 	const era = eraId(record['era'], 'era');
@@ -304,7 +309,13 @@ function readGoal(value: unknown, at: string, t: number): PuzzleGoal {
 		case 'port':
 			return { kind, port: number(goal['port'], `${at}.port`, MAX_PORT), service: text('service'), workedAt };
 		case 'replicas':
-			return { kind, service: text('service'), count: number(goal['count'], `${at}.count`), image: text('image'), workedAt };
+			return {
+				kind,
+				service: text('service'),
+				count: number(goal['count'], `${at}.count`),
+				image: text('image'),
+				workedAt
+			};
 		case 'node':
 			return { kind, machine: text('machine'), workedAt };
 		default:

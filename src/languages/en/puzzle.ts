@@ -34,7 +34,7 @@ export const puzzle = {
 		searching: 'Looking for what used to work…',
 		failed: "The puzzle couldn't be made.",
 		nothing:
-			"Nothing is broken that worked earlier, or it heals by itself. Deploy a service and let it run. Then break something, and come back here.",
+			'Nothing is broken that worked earlier, or it heals by itself. Deploy a service and let it run. Then break something, and come back here.',
 		choose: "These worked earlier and don't now. Which ones should they fix?",
 		symptom: 'Say what they would notice, in one sentence',
 		example: 'The shop has been down since this morning.',

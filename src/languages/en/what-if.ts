@@ -14,9 +14,11 @@ function stays({ unit, count: all, rows }: VolumeContent): string {
 
 const consequences: Wording<Consequence> = {
 	refused: ({ error }) => `Docker refuses: \`${error}\``,
-	emptied: ({ service, left }) => `\`${service}\` starts empty, and its ${stays(left.content)} behind on \`${left.where}\`.`,
+	emptied: ({ service, left }) =>
+		`\`${service}\` starts empty, and its ${stays(left.content)} behind on \`${left.where}\`.`,
 	otherData: ({ service }) => `\`${service}\` comes back without some of the data that it has now.`,
-	lostKeys: ({ service, lost }) => `\`${service}\` loses the ${lost === 1 ? 'key' : `${lost} keys`} that it hasn't saved.`,
+	lostKeys: ({ service, lost }) =>
+		`\`${service}\` loses the ${lost === 1 ? 'key' : `${lost} keys`} that it hasn't saved.`,
 	noQuorum: () => 'The managers lose their quorum, so nothing can be changed or moved.',
 	quorumGap: ({ ms }) => `The managers lose their quorum for about ${lasting(ms)}.`,
 	short: ({ service, has, had, isPending }) =>

@@ -114,7 +114,10 @@ it("saves a puzzle that's too long for a link as a file", async () => {
 	const [download] = await Promise.all([page.waitForEvent('download'), press(page, puzzle.make.file)]);
 	await press(page, puzzle.make.close);
 	const buffer = readFileSync(await download.path());
-	await page.locator('input[type=file]').first().setInputFiles({ name: 'p.json', mimeType: 'application/json', buffer });
+	await page
+		.locator('input[type=file]')
+		.first()
+		.setInputFiles({ name: 'p.json', mimeType: 'application/json', buffer });
 	await press(page, puzzle.giveUp);
 	await page.waitForSelector('#debrief');
 	expect(await textOf(page, '#lesson')).toContain('zone==moon');

@@ -73,7 +73,9 @@ test('the replicas are those of the last state that worked', () => {
 	const { goals, puzzle } = share(box);
 	expect(goals).toEqual(['`job` is running 3 replicas of `alpine`']);
 	expect(attempt(puzzle, 'docker service scale -d job=3')).toEqual(['running']);
-	expect(attempt(puzzle, 'docker service update -d --replicas 3 --constraint-rm node.labels.a==b job')).toEqual([undefined]);
+	expect(attempt(puzzle, 'docker service update -d --replicas 3 --constraint-rm node.labels.a==b job')).toEqual([
+		undefined
+	]);
 });
 
 test('lost data has to come back from its volume, or with the same rows', () => {

@@ -12,7 +12,9 @@ export const sandbox = (managers: number, workers: number): StartedMachines =>
 /** Returns the machine on which a service's first container is running. */
 export const hostOf = ({ view }: StartedMachines, service: string): string =>
 	[...view.machines.values()].find(({ containers, power }) =>
-		[...containers.values()].some(({ name, state }) => power === 'on' && state === 'running' && name.startsWith(`${service}.`))
+		[...containers.values()].some(
+			({ name, state }) => power === 'on' && state === 'running' && name.startsWith(`${service}.`)
+		)
 	)!.name;
 
 export const inContainer = (box: StartedMachines, service: string, command: string): string =>

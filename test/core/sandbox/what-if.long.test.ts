@@ -93,5 +93,6 @@ test.each(SEEDS)('the answer is what happens when you then do it, in random sand
 	expect(told('silent').length > 0).toBe(after.visitors.failing);
 	// The number depends on the moment, because a lost node is noticed by a missing heartbeat.
 	const failed = after.visitors.failed - before.visitors.failed;
-	for (const told8080 of told('requests')) expect(Math.abs(told8080.failed - failed)).toBeLessThanOrEqual(3 + failed / 2);
+	for (const told8080 of told('requests'))
+		expect(Math.abs(told8080.failed - failed)).toBeLessThanOrEqual(3 + failed / 2);
 });

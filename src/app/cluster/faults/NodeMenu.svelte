@@ -71,7 +71,13 @@
 	});
 	let title = $derived(
 		typeof page === 'string'
-			? { machine: t.title, others: own.others, links: own.linkWith, more: own.more, whatIf: own.whatIf.title(machine) }[page]
+			? {
+					machine: t.title,
+					others: own.others,
+					links: own.linkWith,
+					more: own.more,
+					whatIf: own.whatIf.title(machine)
+				}[page]
 			: own.link(page.a, page.b)
 	);
 	/** The menu item that is focused or hovered. */
@@ -196,7 +202,9 @@
 				>
 					$
 				</span>
-				<code>fault {shown.fault ?? `${shown.value?.prefix} …`}</code><span class="key end">↵</span>{:else if page === 'whatIf'}{own.whatIf.onCopy}{:else}<code>
+				<code>fault {shown.fault ?? `${shown.value?.prefix} …`}</code><span class="key end">
+					↵
+				</span>{:else if page === 'whatIf'}{own.whatIf.onCopy}{:else}<code>
 					{page === 'machine' || typeof page === 'string' ? machine : `${page.a}-${page.b}`}
 				</code>{/if}
 		{/snippet}

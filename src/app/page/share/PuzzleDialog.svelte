@@ -95,7 +95,11 @@
 				autocomplete="off"
 			/>
 		</label>
-		<p>{t.hidden} {t.tryWhy} {#if form.link}<a href={form.link} target="_blank">{t.tryIt}</a>{/if}</p>
+		<p>
+			{t.hidden}
+			{t.tryWhy}
+			{#if form.link}<a href={form.link} target="_blank">{t.tryIt}</a>{/if}
+		</p>
 		{#if isTooLong}<p>{t.tooLong}</p>{/if}
 		<div class="buttons">
 			{#if isTooLong}

@@ -22,7 +22,9 @@ export class PuzzleForm {
 	readonly recording = $derived.by((): Recording | undefined => {
 		const { draft, chosen, symptom } = this;
 		const goals = draft?.goals.filter((goal) => chosen.includes(goal)) ?? [];
-		return draft && goals.length > 0 ? withPuzzle(draft.cleaned.recording, { symptom: symptom.trim(), goals }) : undefined;
+		return draft && goals.length > 0
+			? withPuzzle(draft.cleaned.recording, { symptom: symptom.trim(), goals })
+			: undefined;
 	});
 
 	/** Create it during component initialisation. */

@@ -18,7 +18,11 @@ interface ShareRow {
 /** The Share menu's entries, from top to bottom. */
 export const SHARE_ROWS: readonly ShareRow[] = [
 	{ Row: CopyLink },
-	{ isOffered: ({ router, session }) => router.route.page === 'sandbox' && !session?.shape?.classic && !session?.isUnsolved, Row: SharePuzzle },
+	{
+		isOffered: ({ router, session }) =>
+			router.route.page === 'sandbox' && !session?.shape?.classic && !session?.isUnsolved,
+		Row: SharePuzzle
+	},
 	// The files would show an unsolved puzzle's history.
 	{ isOffered: ({ session }) => !(session?.puzzle && session.isUnsolved), Row: SaveAs },
 	{ isOffered: (app) => app.router.route.page === 'lesson' && app.lessonNav.lesson !== undefined, Row: BringHere },

@@ -62,7 +62,11 @@
 			{/each}
 		</ul>
 		{#if !isSolved}
-			<button class={['button', { primary: !isBusy }]} aria-disabled={isBusy} onclick={() => void press(() => check.run())}>
+			<button
+				class={['button', { primary: !isBusy }]}
+				aria-disabled={isBusy}
+				onclick={() => void press(() => check.run())}
+			>
 				{t.fixed}
 			</button>
 		{/if}

@@ -19,7 +19,12 @@ export function historyRows(view: ClusterView, { inputs, cluster }: Recording, a
 		const after = own.findLast(({ t }) => t <= (rows[i + 1]?.t ?? arrival));
 		if (!before || !after) return row;
 		const diff = diffLines(before.text, after.text).flatMap(({ added, removed, value }) =>
-			added || removed ? value.trimEnd().split('\n').map((line) => `${added ? '+' : '-'} ${line.trim()}`) : []
+			added || removed
+				? value
+						.trimEnd()
+						.split('\n')
+						.map((line) => `${added ? '+' : '-'} ${line.trim()}`)
+				: []
 		);
 		return diff.length > MAX_DIFF_LINES ? row : { ...row, diff };
 	});

@@ -55,7 +55,8 @@
 		});
 		return () => {
 			isOpen = false;
-			if (document.activeElement?.closest('#test-show')) document.getElementById('diagram')?.focus({ preventScroll: true });
+			if (document.activeElement?.closest('#test-show'))
+				document.getElementById('diagram')?.focus({ preventScroll: true });
 			shown?.player.close();
 			if (workspace.testShow === show) workspace.testShow = undefined;
 			if (workspace.area === 'diagram') workspace.area = area;
@@ -66,7 +67,8 @@
 	// svelte-ignore state_referenced_locally
 	const { actionCount } = session;
 	$effect(() => {
-		if (session.actionCount !== actionCount || session.time.isChanging || settings.language !== language) untrack(close);
+		if (session.actionCount !== actionCount || session.time.isChanging || settings.language !== language)
+			untrack(close);
 	});
 </script>
 

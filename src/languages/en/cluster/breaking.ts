@@ -39,7 +39,7 @@ export const breaking = {
 		powerOff: 'loses power?',
 		reboot: 'reboots?',
 		drain: 'is drained?',
-		onCopy: "We try it on a copy of your swarm."
+		onCopy: 'We try it on a copy of your swarm.'
 	},
 	others: 'Other faults',
 	split: 'Partition the network…',
