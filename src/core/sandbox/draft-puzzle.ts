@@ -6,7 +6,7 @@ import { MAX_PUZZLE_GOALS, type PuzzleGoal } from '../world/puzzle.ts';
 import type { Recording } from '../world/recording.ts';
 import { World } from '../world/world.ts';
 import { checkOf, takesTasks } from './goal-check.ts';
-import { Traffic } from './traffic.ts';
+import { probePorts } from './probe-ports.ts';
 import { portsOf, tryGoals, type WatchedGoal } from './try-goals.ts';
 import { withPuzzle } from './with-puzzle.ts';
 
@@ -27,7 +27,6 @@ const AFTER_CHANGE_MS = 4000;
 const CHANGES: ReadonlySet<SeenEvent['type']> = new Set(['container', 'volume', 'raft.role', 'store.apply', 'command']);
 /** Each probe of an earlier time takes a replay, so a port gets no more than this many. */
 const MAX_PROBES = 6;
-const PROBE = { limitMs: 15_000, servedMs: 4000 };
 const ORDER: readonly PuzzleGoal['kind'][] = ['data', 'quorum', 'port', 'replicas', 'node'];
 
 export function draftPuzzle(recording: Recording): PuzzleDraft {
@@ -97,7 +96,7 @@ function workingIn(now: Snapshot, world: World): PuzzleGoal[] {
 		if (volumes.some(({ user, content }) => user?.task.replace(/\.\d+$/, '') === service && hasData(content)))
 			goals.push({ kind: 'data', service, workedAt });
 		if (running !== desired || outdated > 0) continue;
-		goals.push({ kind: 'replicas', service, count: running, image: image.replace(/:[^/]*$/, ''), workedAt });
+		goals.push({ kind: 'replicas', service, count: running, image: image.replace(/:[\w.-]{1,128}$/, ''), workedAt });
 		for (const port of ports) goals.push({ kind: 'port', port, service, workedAt });
 	}
 	return goals;
@@ -114,22 +113,9 @@ function answeredPorts(recording: Recording, goals: readonly PuzzleGoal[]): Puzz
 	// The earliest times come first, because their replays are the shortest.
 	for (const t of new Set(candidates.map(({ workedAt }) => workedAt).sort((a, b) => a - b))) {
 		const due = candidates.filter((goal) => goal.workedAt === t && !answered.has(subjectOf(goal)));
-		const served = due.length > 0 ? servedAt(recording, t, portsOf(due)) : [];
-		for (const goal of due) if (goal.kind === 'port' && served.includes(goal.port)) answered.set(subjectOf(goal), goal);
+		if (due.length === 0) continue;
+		const served = probePorts(recording, t, portsOf(due));
+		for (const goal of due) if (goal.kind === 'port' && served.has(goal.port)) answered.set(subjectOf(goal), goal);
 	}
 	return [...answered.values()];
-}
-
-/** Returns the ports that serve visitors if the user does nothing after the virtual time `t`. */
-function servedAt(recording: Recording, t: number, ports: readonly number[]): number[] {
-	const world = new World({ ...recording, inputs: recording.inputs.filter((input) => input.t <= t) });
-	const { sim } = world;
-	sim.runUntil(t);
-	const traffic = new Traffic(world);
-	traffic.stop();
-	for (const port of ports) traffic.start(port);
-	const served = (): number[] => ports.filter((port) => traffic.isServed(port, PROBE.servedMs));
-	sim.runUntil(t + PROBE.servedMs);
-	while (served().length < ports.length && sim.now < t + PROBE.limitMs) sim.runUntil(sim.now + SAMPLE_MS);
-	return served();
 }

@@ -1,6 +1,6 @@
 // Says whether a puzzle's goal is true, by comparing with the time when it was.
 import { recordKept } from '../lesson/incident/keep-tracker.ts';
-import type { Snapshot } from '../lesson/snapshot/snapshot.ts';
+import type { ServiceFacts, Snapshot } from '../lesson/snapshot/snapshot.ts';
 import { stableRunsOf } from '../world/inspect-containers.ts';
 import type { PuzzleGoal } from '../world/puzzle.ts';
 import type { World } from '../world/world.ts';
@@ -8,7 +8,8 @@ import { noteData } from './kept-data.ts';
 
 /** What's wrong with a goal. It only describes the symptom, so it can be shown to whoever solves the puzzle. */
 export type Shortfall =
-	| { kind: 'gone' | 'otherProgram' | 'stopped' | 'otherData' | 'unpublished' | 'silent' | 'leaderless' | 'idle' }
+	| { kind: 'gone' | 'otherProgram' | 'stopped' | 'otherData' | 'leaderless' | 'idle' }
+	| { kind: 'unpublished' | 'hostMode' | 'silent' | 'otherPage' }
 	| { kind: 'running'; has: number }
 	/** The swarm has a quorum, but it's a new one without these services. */
 	| { kind: 'emptySwarm'; services: string[] }
@@ -36,8 +37,7 @@ export function checkOf(goal: PuzzleGoal, world: World, then: Snapshot): GoalChe
 			return serviceCheck(goal.service, goal.count, world, then);
 		case 'port': {
 			const check = serviceCheck(goal.service, 0, world, then);
-			return (now) =>
-				check(now) ?? (now.services[goal.service]!.ports.includes(goal.port) ? undefined : { kind: 'unpublished' });
+			return (now) => check(now) ?? portShortfall(goal.port, now.services[goal.service]!, then.services[goal.service]);
 		}
 		case 'data': {
 			const isInUse = noteData(world, goal.service);
@@ -50,6 +50,12 @@ export function checkOf(goal: PuzzleGoal, world: World, then: Snapshot): GoalChe
 export function takesTasks({ nodes, machines }: Snapshot, machine: string): boolean {
 	const node = nodes[machine];
 	return node?.state === 'ready' && node.availability === 'active' && machines[machine]?.up === true;
+}
+
+function portShortfall(port: number, now: ServiceFacts, then: ServiceFacts | undefined): Shortfall | undefined {
+	if (!now.ports.includes(port)) return { kind: 'unpublished' };
+	// Visitors skip the nodes that don't accept connections, so they wouldn't notice that the routing mesh is gone.
+	return then?.publish.includes('ingress') && !now.publish.includes('ingress') ? { kind: 'hostMode' } : undefined;
 }
 
 /** @param count the number of replicas that the goal names, or 0 if one is enough */

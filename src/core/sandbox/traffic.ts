@@ -23,9 +23,12 @@ export class Traffic {
 		return [...this.visits.keys()];
 	}
 
-	/** Starts visitors to a port, which is also their site's name. The simulation ignores sites beyond `STREAMS_MAX`. */
-	start(port: number): void {
-		this.world.sendVisitors(parseVisitorsArgs([String(port), '--timeout', TIMEOUT]));
+	/**
+	 * Starts visitors to a port, which is also their site's name. The simulation ignores sites beyond `STREAMS_MAX`.
+	 * @param expected text that the page has to contain
+	 */
+	start(port: number, expected = ''): void {
+		this.world.sendVisitors(parseVisitorsArgs([String(port), '--timeout', TIMEOUT, '--expect', expected]));
 	}
 
 	/** Stops the visitors of one site, or of all. */

@@ -5,6 +5,7 @@ import { puzzleIn, type PuzzleGoal } from '../world/puzzle.ts';
 import type { Recording } from '../world/recording.ts';
 import { World } from '../world/world.ts';
 import { checkOf, type GoalCheck, type Shortfall } from './goal-check.ts';
+import { probePorts } from './probe-ports.ts';
 import { Traffic } from './traffic.ts';
 
 export interface WatchedGoal {
@@ -17,27 +18,39 @@ export const HOLD_MS = 30_000;
 /** How long a fix has to take effect and hold, in virtual ms. */
 const FIX_MS = 180_000;
 const POLL_MS = 1000;
+/** A port is judged by its visits in this many virtual ms, which is longer than a visitor waits. */
+const RECENT_MS = 5000;
 
 export const portsOf = (goals: readonly PuzzleGoal[]): number[] =>
 	[...new Set(goals.flatMap((goal) => (goal.kind === 'port' ? goal.port : [])))].slice(0, STREAMS_MAX);
 
 /**
  * Lets a world run for up to `limitMs`, until all goals have been true for `HOLD_MS` and no update is running.
+ * @param titles the text that each port's page has to contain
  * @returns what's wrong with each goal at the end
  */
-export function tryGoals(world: World, watched: readonly WatchedGoal[], limitMs: number): (Shortfall | undefined)[] {
+export function tryGoals(
+	world: World,
+	watched: readonly WatchedGoal[],
+	limitMs: number,
+	titles = new Map<number, string>()
+): (Shortfall | undefined)[] {
 	const { sim, view } = world;
 	const traffic = new Traffic(world);
 	traffic.stop();
-	for (const port of portsOf(watched.map(({ goal }) => goal))) traffic.start(port);
+	for (const port of portsOf(watched.map(({ goal }) => goal))) traffic.start(port, titles.get(port));
+	const failureOf = (port: number): Shortfall | undefined => {
+		if (traffic.isServed(port, RECENT_MS)) return undefined;
+		const isOtherPage = traffic.since(port, sim.now - RECENT_MS).some(({ failure }) => failure?.why === 'content');
+		return { kind: isOtherPage ? 'otherPage' : 'silent' };
+	};
 	const end = sim.now + limitMs;
 	const wrongAt = watched.map(() => sim.now);
 	for (;;) {
 		sim.runUntil(sim.now + POLL_MS);
 		const now = takeSnapshot(view);
 		const shortfalls = watched.map(({ goal, check }, i): Shortfall | undefined => {
-			const isSilent = goal.kind === 'port' && !traffic.isServed(goal.port, 5 * POLL_MS);
-			const shortfall = check(now) ?? (isSilent ? { kind: 'silent' } : undefined);
+			const shortfall = check(now) ?? (goal.kind === 'port' ? failureOf(goal.port) : undefined);
 			if (shortfall) wrongAt[i] = sim.now;
 			return shortfall ?? (sim.now - wrongAt[i]! < HOLD_MS ? { kind: 'unsteady' } : undefined);
 		});
@@ -59,6 +72,9 @@ export function checkFix(recording: Recording): (Shortfall | undefined)[] {
 	return tryGoals(
 		world,
 		goals.map((goal) => ({ goal, check: checks.get(goal)! })),
-		FIX_MS
+		FIX_MS,
+		new Map(
+			goals.flatMap((goal) => (goal.kind === 'port' ? [...probePorts(recording, goal.workedAt, [goal.port])] : []))
+		)
 	);
 }

@@ -13,12 +13,12 @@ import type { Outcome } from './outcome.ts';
 import type { PageRequest } from './outside/page.ts';
 import { MAX_PUZZLE_GOALS, MAX_SYMPTOM_LENGTH, type Puzzle, type PuzzleGoal } from './puzzle.ts';
 import {
-	CONNECTIONS_VERSION,
-	FILES_VERSION,
-	POST_VERSION,
+	type CONNECTIONS_VERSION,
+	type FILES_VERSION,
+	type POST_VERSION,
 	PUZZLE_VERSION,
 	RECORDING_VERSION,
-	START_TIME_VERSION,
+	type START_TIME_VERSION,
 	versionOf
 } from './recording-version.ts';
 import { parseJson } from '../formats/lenient.ts';

@@ -17,6 +17,8 @@ const shortfalls: Wording<Shortfall> = {
 	stopped: () => "It isn't running, or doesn't stay up.",
 	otherData: () => "It's running, but without the data that it used to have.",
 	unpublished: () => "It doesn't publish that port.",
+	hostMode: () => "The port used to be open on every node. Now it's only open where a task is running.",
+	otherPage: () => 'It answers, but not with the page that it used to show.',
 	silent: () => 'Requests to that port still fail.',
 	leaderless: () => "They don't have one yet.",
 	idle: () => "It can't take tasks yet.",
@@ -62,7 +64,7 @@ export const puzzle = {
 	crashed: "The test couldn't be run. Try again.",
 	giveUp: 'Give up, and see what happened',
 	happened: 'What happened before you arrived',
-	earlier: (n: number): string => count(n, 'earlier action'),
+	earlier: (n: number): string => `${count(n, 'earlier action')}, while it still worked`,
 	yours: 'What you did'
 };
 

@@ -15,6 +15,8 @@ export const puzzle: PuzzleTexts = {
 		stopped: () => '服务没有运行，或者启动后又退出了。',
 		otherData: () => '服务在运行，但没有原来的数据。',
 		unpublished: () => '服务没有发布这个端口。',
+		hostMode: () => '原来每个节点都开放这个端口，现在只有运行任务的节点才开放。',
+		otherPage: () => '服务有响应，但返回的不是原来的页面。',
 		silent: () => '访问这个端口仍然会失败。',
 		leaderless: () => '现在还达不到。',
 		idle: () => '它还不能接收任务。',
@@ -55,6 +57,6 @@ export const puzzle: PuzzleTexts = {
 	crashed: '测试没能运行，请再试一次。',
 	giveUp: '放弃，看看发生了什么',
 	happened: '你接手之前发生了什么',
-	earlier: (n) => `更早的 ${n} 个操作`,
+	earlier: (n) => `出故障之前的 ${n} 个操作`,
 	yours: '你做了什么'
 };

@@ -27,7 +27,7 @@ it('answers "What if?" from a copy, by keyboard, and leaves the swarm as it is',
 	const hash = await page.evaluate(() => window.swarmlab.hash());
 	const machine = page.locator(`.focus [data-mark^="node "][data-machine="${host}"]`);
 	await machine.focus();
-	await page.keyboard.press('Enter');
+	await page.keyboard.press('Shift+F10');
 	await page.getByRole('menuitem', { name: breaking.whatIf.open }).waitFor();
 	await page.keyboard.press('w');
 	await page.getByRole('menuitem', { name: breaking.whatIf.drain }).press('Enter');
@@ -45,8 +45,10 @@ it('answers "What if?" from a copy, by keyboard, and leaves the swarm as it is',
 async function makePuzzle(padding = ''): Promise<Page> {
 	const box = sandbox(1, 1);
 	box.run('docker service create -q --name web -e DB_PASSWORD=Tr0ub4dor -p 8080:80 nginx');
-	box.world.writeFile('mgr1', 'notes.md', padding);
+	box.run(`echo ${padding}`);
 	box.wait(10);
+	box.fault('fill disk wrk1');
+	box.fault('empty disk wrk1');
 	box.world.terminal('mgr1').input('docker service update -d --constraint-add node.labels.zone==moon web\r');
 	box.wait(2);
 	const page = await site.open('#/sandbox', CLIPBOARD);
@@ -86,6 +88,7 @@ it('shares a puzzle whose history is hidden until its fix holds, also after a re
 	expect(await textOf(page, '#lesson h2')).toBe(SYMPTOM);
 	expect(await textOf(page, '#goals')).toMatch(/^[^\n]*\s*web answers on port 8080 without errors$/);
 	expect(await page.locator('.page > .note').count()).toBe(0);
+	expect(await page.getByRole('button', { name: en.timeMachine.undo, disabled: false }).count()).toBe(0);
 	await press(page, puzzle.fixed);
 	await expect.poll(() => textOf(page, '#goals')).toContain(puzzle.shortfalls.stopped({ kind: 'stopped' }));
 	await enterTerminal(page, 'mgr1');
@@ -95,7 +98,7 @@ it('shares a puzzle whose history is hidden until its fix holds, also after a re
 	await page.reload();
 	await waitForSession(page);
 	await page.waitForSelector('#diagram [data-mark]');
-	expect((await page.content()) + (await screen(page))).not.toContain('moon');
+	expect((await page.content()) + (await screen(page))).not.toMatch(/moon|disk wrk1/);
 	await picture(page, 'puzzle');
 
 	await enterTerminal(page, 'mgr1');
@@ -110,7 +113,7 @@ it('shares a puzzle whose history is hidden until its fix holds, also after a re
 });
 
 it("saves a puzzle that's too long for a link as a file", async () => {
-	const page = await makePuzzle(readFileSync('docs/learners.md', 'utf8'));
+	const page = await makePuzzle(Array.from({ length: 2500 }, (_, i) => (i * i * 7919) % 10_007).join(' '));
 	const [download] = await Promise.all([page.waitForEvent('download'), press(page, puzzle.make.file)]);
 	await press(page, puzzle.make.close);
 	const buffer = readFileSync(await download.path());

@@ -60,9 +60,28 @@ test("a port is only a goal if it has answered, and another program on it doesn'
 	expect(attempt(puzzle)).toEqual(['silent']);
 	expect(attempt(puzzle, 'docker service rollback -d web')).toEqual([undefined]);
 	expect(attempt(puzzle, 'docker service rm web', WEB)).toEqual([undefined]);
+	const hostMode = WEB.replace('8080:80', 'mode=host,published=8080,target=80');
+	expect(attempt(puzzle, 'docker service rm web', hostMode)).toEqual(['hostMode']);
 	const unpublish = 'docker service update -q --publish-rm 81 web';
 	expect(attempt(puzzle, unpublish, WEB.replace('web', 'other'))).toEqual(['unpublished']);
 	expect(attempt(puzzle, 'docker service rm web', WEB.replace('nginx', 'httpd'))).toEqual(['otherProgram']);
+});
+
+test("a program that starts afresh doesn't count, because it shows another page", () => {
+	const box = sandbox(1, 0);
+	const create = 'docker service create -q --name blog -p 8080:80';
+	box.run('docker network create -d overlay back');
+	box.run(
+		'docker service create -q --name db --network back -e MYSQL_ROOT_PASSWORD=pw -e MYSQL_DATABASE=wordpress mysql:8'
+	);
+	box.run(
+		`${create} --network back -e WORDPRESS_DB_HOST=db -e WORDPRESS_DB_USER=root -e WORDPRESS_DB_PASSWORD=pw wordpress`
+	);
+	box.wait(20);
+	box.run('docker service update -q --network-rm back blog');
+	const { puzzle } = share(box);
+	expect(attempt(puzzle, 'docker service rm blog', `${create} wordpress`)).toEqual(['otherPage']);
+	expect(attempt(puzzle, 'docker service update -d --network-add back blog')).toEqual([undefined]);
 });
 
 test('the replicas are those of the last state that worked', () => {

@@ -29,7 +29,7 @@
 	let fault = $derived.by(() => {
 		if (app.router.route.page !== 'sandbox' || session?.phase !== 'live') return '';
 		const last = session.facts.present.timeline.moments.findLast(({ kind }) => kind === 'fault');
-		return last ? t.command.caused(isRepair(last.text), last.text) : '';
+		return last && last.t >= session.arrival ? t.command.caused(isRepair(last.text), last.text) : '';
 	});
 
 	/** Pauses shorter than this aren't announced, because Undo and tests pause the simulation briefly. */

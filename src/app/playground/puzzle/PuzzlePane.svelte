@@ -13,9 +13,6 @@
 	import { historyRows } from './history-rows.ts';
 	import { PUZZLE_TEXTS } from './texts.ts';
 
-	/** How many of the sender's last actions are shown without unfolding. The damage is usually among them. */
-	const RECENT = 8;
-
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let t = $derived(PUZZLE_TEXTS[settings.language]);
@@ -31,6 +28,14 @@
 	});
 	let hasDebrief = $derived(!!puzzleEnd && session.phase === 'live' && !!INCIDENT_TEXTS[settings.language].current);
 	let history = $derived(historyRows(session.facts.present.cluster, session.initial!.recording, arrival));
+	/** How many of the sender's actions are folded away, because things still worked after the next one had begun. */
+	let folded = $derived.by(() => {
+		const workedAt = Math.min(...(puzzle?.goals.map((goal) => goal.workedAt) ?? []));
+		return Math.max(
+			0,
+			history.findLastIndex((row) => row.t! <= workedAt)
+		);
+	});
 	let own = $derived(learnerActionRows(session.facts.present.cluster, session.inputs, arrival, Infinity));
 	let statusLine = $state<HTMLElement>();
 
@@ -78,13 +83,13 @@
 			<button class="jump" onclick={() => void press(() => endPuzzle(session, 'shown'))}>{t.giveUp}</button>
 		{:else if hasDebrief}
 			<h3 id="debrief">{t.happened}</h3>
-			{#if history.length > RECENT}
+			{#if folded > 0}
 				<details>
-					<summary>{t.earlier(history.length - RECENT)}</summary>
-					<ActionList rows={history.slice(0, -RECENT)} />
+					<summary>{t.earlier(folded)}</summary>
+					<ActionList rows={history.slice(0, folded)} />
 				</details>
 			{/if}
-			<ActionList rows={history.slice(-RECENT)} />
+			<ActionList rows={history.slice(folded)} />
 			{#if own.length > 0}
 				<h3>{t.yours}</h3>
 				<ActionList rows={own} />

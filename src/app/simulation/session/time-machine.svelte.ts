@@ -1,4 +1,5 @@
 import type { UndoableAction } from '../../../core/lesson/guide/undoable-action.ts';
+import { learnerStartIndex } from '../../../core/lesson/incident/incident.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { reviveView } from '../../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
@@ -212,10 +213,10 @@ export class TimeMachine {
 
 	/** True if the learner has run a command, injected a fault or saved a file since they began. */
 	get canUndo(): boolean {
-		const { facts, files, arrival, isTouched } = this.session;
+		const { facts, files, arrival, isTouched, puzzle } = this.session;
 		const { commands, faults, moments } = facts.present.timeline;
 		// In an incident, only the learner's own actions can be undone, not the commands that set it up.
-		if (arrival > 0) return moments.at(-1)?.kind !== 'step' || isTouched;
+		if (arrival > 0 && !puzzle) return moments.at(-1)?.kind !== 'step' || isTouched;
 		if (commands + faults === 0 && !files.hasSaved) return false;
 		void files.saveCount;
 		const { inputs } = this.session;
@@ -227,7 +228,7 @@ export class TimeMachine {
 	private firstUndoable(inputs: readonly Input[]): number {
 		// A step that opens the timeline may ask the learner to undo what an earlier step has done.
 		if (this.session.shownStep?.show?.includes('timeline')) return 0;
-		return Math.max(this.givenInputs, countSetUpInputs(inputs, this.session.notes.played));
+		return Math.max(this.givenInputs, learnerStartIndex(inputs), countSetUpInputs(inputs, this.session.notes.played));
 	}
 
 	get canRedo(): boolean {
