@@ -1,5 +1,5 @@
 // Tests a sandbox's "What if?", and passing a broken sandbox on as a puzzle.
-import { readFileSync } from 'node:fs';
+import { buffer as readAll } from 'node:stream/consumers';
 import type { Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { readLink } from '../../../src/app/work/links/link.ts';
@@ -25,8 +25,12 @@ it('answers "What if?" from a copy, by keyboard, and leaves the swarm as it is',
 	const page = await site.open('#/sandbox');
 	await openRecording(page, box.world.recording());
 	const hash = await page.evaluate(() => window.swarmlab.hash());
-	const machine = page.locator(`.focus [data-mark^="node "][data-machine="${host}"]`);
-	await machine.focus();
+	await page.locator('.focus svg[role=toolbar][data-drawing]').focus();
+	const here = (): Promise<string | null> => page.evaluate(() => document.activeElement!.getAttribute('data-machine'));
+	for (let i = 0; (await here()) !== host; i++) {
+		expect(i).toBeLessThan(12);
+		await page.keyboard.press('ArrowDown');
+	}
 	await page.keyboard.press('Shift+F10');
 	await page.getByRole('menuitem', { name: breaking.whatIf.open }).waitFor();
 	await page.keyboard.press('w');
@@ -116,7 +120,7 @@ it("saves a puzzle that's too long for a link as a file", async () => {
 	const page = await makePuzzle(Array.from({ length: 2500 }, (_, i) => (i * i * 7919) % 10_007).join(' '));
 	const [download] = await Promise.all([page.waitForEvent('download'), press(page, puzzle.make.file)]);
 	await press(page, puzzle.make.close);
-	const buffer = readFileSync(await download.path());
+	const buffer = await readAll(await download.createReadStream());
 	await page
 		.locator('input[type=file]')
 		.first()
