@@ -36,8 +36,7 @@ function isSameImage(a: string, b: string): boolean {
 export class Versions {
 	/** True if the tasks have different versions, so that labels should be shown. */
 	readonly matter: boolean;
-	private readonly labels: ReadonlyMap<string, string>;
-	private readonly solid: ReadonlySet<string>;
+	private readonly shown: ShownVersions;
 	private readonly wantedKey: string;
 	private readonly toMove: ReadonlySet<string>;
 	private readonly service: ServiceSummary;
@@ -54,8 +53,7 @@ export class Versions {
 		// Also collect versions from the tasks, because a real swarm may have tasks from before we connected.
 		const all = [...[...tasks].sort((a, b) => a.createdAt - b.createdAt), service];
 		const known = all.reduce((versions, one) => withVersion(versions, one), service.versions ?? []);
-		this.labels = new Map(known.map((version) => [version.key, labelAmong(version, known)]));
-		this.solid = new Set(known.filter(({ isSolid }) => isSolid).map(({ key }) => key));
+		this.shown = shownVersions(known);
 		this.matter = tasks.some((task) => !this.isWanted(task) && (isUpdating(service) || task.image !== service.image));
 		this.service = service;
 		this.replaced = tasks
@@ -66,16 +64,16 @@ export class Versions {
 
 	/** The label of the service's current version, or '' if labels aren't shown. */
 	get wanted(): string {
-		return this.matter ? this.labels.get(this.wantedKey)! : '';
+		return this.matter ? this.shown.get(this.wantedKey)!.label : '';
 	}
 
 	/** Returns a task's version label, or '' if labels aren't shown. */
 	labelOf(task: TaskSummary): string {
-		return this.matter ? (this.labels.get(templateKey(task)) ?? '') : '';
+		return this.matter ? (this.shown.get(templateKey(task))?.label ?? '') : '';
 	}
 
 	isSolid(task: TaskSummary): boolean {
-		return this.solid.has(templateKey(task));
+		return this.shown.get(templateKey(task))?.isSolid ?? false;
 	}
 
 	/** Returns how a task differs from the other side of an update, if their tags don't tell. */
@@ -99,11 +97,30 @@ const partsOf = (image: string): string[] => shortImage(image).replace(/^.*\//m,
 
 export const tagOf = (image: string): string => partsOf(image)[1] ?? 'latest';
 
-/** Returns a version's label, or its image's name if no other version has that, because tags of different images say nothing. */
-function labelAmong({ image, label }: ServiceVersion, all: readonly ServiceVersion[]): string {
-	const [name = ''] = partsOf(image);
-	const isUnique = all.length > 1 && all.filter((other) => partsOf(other.image)[0] === name).length === 1;
-	return isUnique && name.length <= MAX_LABEL_LENGTH ? name : label;
+type ShownVersions = ReadonlyMap<string, Pick<ServiceVersion, 'label' | 'isSolid'>>;
+
+/** A list of versions only changes with an update, but every snapshot and diagram reads it. */
+const shownByList = new WeakMap<readonly ServiceVersion[], ShownVersions>();
+
+/**
+ * Returns each version's label and look, by its key. The label is the image's name if no other version has that, because
+ * tags of different images say nothing.
+ */
+function shownVersions(all: readonly ServiceVersion[]): ShownVersions {
+	const cached = shownByList.get(all);
+	if (cached) return cached;
+	const names = all.map(({ image }) => partsOf(image)[0] ?? '');
+	const counts = new Map<string, number>();
+	for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+	const shown = new Map(
+		all.map(({ key, label, isSolid }, i) => {
+			const name = names[i]!;
+			const isUnique = all.length > 1 && counts.get(name) === 1;
+			return [key, { label: isUnique && name.length <= MAX_LABEL_LENGTH ? name : label, isSolid }];
+		})
+	);
+	shownByList.set(all, shown);
+	return shown;
 }
 
 type Template = Pick<TaskSummary, 'template' | 'image'>;
@@ -123,7 +140,8 @@ export function withVersion(
 	isInUse: (key: string) => boolean = () => true
 ): readonly ServiceVersion[] {
 	const key = templateKey(template);
-	if (known.some((version) => version.key === key)) return known;
+	// Tasks have recent versions, so search from the end.
+	if (known.findLast((version) => version.key === key)) return known;
 	const { image } = template;
 	const name = nameOf(image, known[0]?.image ?? image);
 	const namesakes = known.filter(({ label }) => label.replace(/ ?#\d+$/, '') === name);

@@ -1,6 +1,7 @@
 // Tests the version labels of tasks. Only a change that replaces tasks creates a new version.
 import { expect, test } from 'vitest';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
+import { Versions } from '../../../src/core/view/versions.ts';
 import { Story } from './story.ts';
 
 const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, () => 'worker');
@@ -82,4 +83,21 @@ test('a version label survives pruning of the task history, and returns after a 
 	}
 	story.do('docker service rollback -d web', 1);
 	expect(view(story).services[0]!.slots[0]!.wantedVersion).toBe('2.2.32 #3');
+});
+
+test("a list of versions is read once, however often it's drawn", () => {
+	const service = [...web().world.view.bestStore()!.services.values()][0]!;
+	let reads = 0;
+	const old = Array.from({ length: 300 }, (_, i) => ({
+		key: `old ${i}`,
+		label: `1 #${i}`,
+		isSolid: false,
+		get image() {
+			reads++;
+			return 'httpd:1';
+		}
+	}));
+	const updated = { ...service, versions: [...old, ...service.versions!] };
+	for (let i = 0; i < 10; i++) expect(new Versions(updated, []).matter).toBe(false);
+	expect(reads).toBe(old.length);
 });
