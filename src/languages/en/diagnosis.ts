@@ -114,9 +114,9 @@ export const diagnosis = {
 	show: 'Show me',
 	goBack: 'Go back to before that',
 	/** @param commands the later commands and faults, of which only the first is quoted */
-	undoes([first, ...others]: readonly string[]): string {
-		const more = others.length === 1 ? ' and one later change' : ` and ${others.length} later changes`;
-		return first ? `This also undoes ${first}${others.length > 0 ? more : ''}. ` : '';
+	undoes(first: string, later: number): string {
+		const more = later === 1 ? ' and one later change' : ` and ${later} later changes`;
+		return `This also undoes ${first}${later > 0 ? more : ''}. `;
 	},
 	/** @param needsCheck true if the step can't be finished with the files as they are */
 	keeps(files: readonly string[], needsCheck: boolean, isOwn = true): string {

@@ -12,12 +12,22 @@ export function quote(text: string): string {
 
 type Entered = Pick<UserInput, 'text' | 't'>;
 
+/** The timeline's entries are compared again after every command, so each is only quoted once. */
+const quotes = new WeakMap<Entered, string>();
+
+function quoteOnce(input: Entered): string {
+	if (!quotes.has(input)) quotes.set(input, quote(input.text));
+	return quotes.get(input)!;
+}
+
 /** Quotes an input. If another one in `all` reads the same, it adds the time that the timeline shows. */
 export function quoteApart(input: Entered, all: readonly Entered[], t: DiagnosisTexts): string {
 	const quoted = quote(input.text);
-	const twins = all.filter(({ text }) => quote(text) === quoted);
+	const twins = all.filter((one) => quoteOnce(one) === quoted);
 	if (twins.length < 2) return quoted;
-	const isInSameSecond = twins.filter((one) => clock(one.t, false) === clock(input.t, false)).length > 1;
+	const isInSameSecond =
+		twins.filter((one) => Math.abs(one.t - input.t) <= 1000 && clock(one.t, false) === clock(input.t, false)).length >
+		1;
 	return t.at(quoted, clock(input.t, isInSameSecond));
 }
 

@@ -75,8 +75,7 @@ export const diagnosis: DiagnosisTexts = {
 	more: (count) => `另外还有 ${count} 个问题。`,
 	show: '指给我看',
 	goBack: '回到那之前',
-	undoes: ([first, ...others]) =>
-		first ? `这还会撤销 ${first}${others.length > 0 ? ` 等 ${others.length + 1} 个操作` : ''}。` : '',
+	undoes: (first, later) => `这还会撤销 ${first}${later > 0 ? ` 等 ${later + 1} 个操作` : ''}。`,
 	keeps: (files, needsCheck, isOwn = true) =>
 		files.length > 0
 			? `${isOwn ? '你' : ''}对 ${files.join('、')} 的修改会保留${needsCheck ? '，再试之前请先检查一遍' : ''}。`

@@ -68,8 +68,9 @@
 		const kept = fileChanges.filter((change) => written.some((place) => isSameLocation(place, change)));
 		const writers = new Set(kept.flatMap(({ commands }) => commands.map(({ id }) => id)));
 		const isEdit = ({ command }: LearnerAction): boolean => !!command && !command.hasWritten && writers.has(command.id);
+		const lost = changes.filter((one) => !isEdit(one));
 		return (
-			t.undoes(changes.filter((one) => !isEdit(one)).map(name)) +
+			(lost[0] ? t.undoes(name(lost[0]), lost.length - 1) : '') +
 			t.keeps([...names].map(quote), isInFiles, since >= session.facts.past.ownSince)
 		);
 	});

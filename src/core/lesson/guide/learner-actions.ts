@@ -74,12 +74,18 @@ export function resemblesAction({ command }: LearnerAction, action: Action): boo
 	return programsIn(command.line).some(({ name }) => names.includes(name));
 }
 
+/** The result of `onlyLooks` for each command. A long session has more lines than that function's own cache holds. */
+const looks = new WeakMap<CommandView, boolean>();
+
 /**
  * Returns true if the action may have changed the cluster. This includes commands interrupted by Ctrl-C (exit code
  * 130), which only stops the client from waiting.
  */
 function isChange({ command }: LearnerAction): boolean {
-	return !command || ([undefined, 0, 130].includes(command.code) && !onlyLooks(command.line));
+	if (!command) return true;
+	if (![undefined, 0, 130].includes(command.code)) return false;
+	if (!looks.has(command)) looks.set(command, onlyLooks(command.line));
+	return !looks.get(command);
 }
 
 /** Returns true for faults and for commands that can change something, even if they failed halfway. */
