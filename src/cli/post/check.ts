@@ -8,11 +8,12 @@ import { World } from '../../common/eager-world.ts';
 import { playAction, type PlayedAction } from '../../post/play/play-action.ts';
 import { isSettled, isUpdating, SETTLING_MS } from '../../post/play/settled.ts';
 import { postRecording } from '../../post/play/shape.ts';
-import type { PostAction, PostBlock, PostPlan, Question } from '../../post/post-types.ts';
+import type { PostBlock, PostPlan, Question } from '../../post/post-types.ts';
 import { grownRecording } from '../../post/series-recording.ts';
+import type { DoubtedAction } from './stops.ts';
 import { WorldTerminals } from './world-terminals.ts';
 
-export type CheckedAction = PostAction &
+export type CheckedAction = DoubtedAction &
 	PlayedAction & {
 		isSetup: boolean;
 		output: string;
@@ -79,10 +80,14 @@ export function checkSeries(plans: readonly PostPlan[]): CheckedPost[] {
 }
 
 function checkAction(
-	action: PostAction,
+	action: DoubtedAction,
 	terminals: WorldTerminals,
 	notes: string[]
-): PostAction & PlayedAction & Pick<CheckedAction, 'output' | 'notes' | 'questions'> {
+): DoubtedAction & PlayedAction & Pick<CheckedAction, 'output' | 'notes' | 'questions'> {
+	if (action.doubt?.isElsewhere) {
+		const problem = `the text is about another machine, but readers would run it on ${action.machine}`;
+		return { ...action, status: 'failed', code: 1, problem, output: '', notes: [], questions: [] };
+	}
 	const result = playNow(playAction(action, terminals));
 	const printed = terminals.takeOutput(result.ranOn ?? action.machine);
 	const lines = action.type === 'file' || (result.remark && result.code === 0) ? [] : printed.split('\n');

@@ -9,6 +9,7 @@ import type { CheckedAction } from './check.ts';
 import { countedMachines, machinesHint, undeployedFile } from './guesses.ts';
 import { creates, missingIn, similarName, takenIn, wordsOf, type MissingThing } from './missing-things.ts';
 import { inlineCommands, suggest, type Outline, type Section, type Suggestion } from './outline.ts';
+import { askForMachine } from './stops.ts';
 
 export interface Cure {
 	advice: string;
@@ -50,9 +51,18 @@ const LANGUAGES: Readonly<Record<string, string>> = {
 
 /** Returns the possible cures, most likely first. One with neither a hint nor an edit only says what's wrong. */
 export const curesFor = (failure: Failure): Cure[] =>
-	[forOtherPower, forPower, forDashes, forUnsimulated, forMissing, forTaken, forMachines, forSkipped, forGuess].flatMap(
-		(find) => find(failure) ?? []
-	);
+	[
+		forStop,
+		forOtherPower,
+		forPower,
+		forDashes,
+		forUnsimulated,
+		forMissing,
+		forTaken,
+		forMachines,
+		forSkipped,
+		forGuess
+	].flatMap((find) => find(failure) ?? []);
 
 /** Returns the blocks up to the one that has failed. */
 const sectionsUpTo = ({ outline: { sections }, section }: Failure): Section[] =>
@@ -62,6 +72,14 @@ const sectionsUpTo = ({ outline: { sections }, section }: Failure): Section[] =>
 function earlierInBlock({ section: { block }, action }: Failure): CheckedAction[] {
 	const end = block.actions.findIndex((one) => one === action);
 	return block.actions.slice(0, Math.max(0, end));
+}
+
+function forStop({ action, section, outline: { machines } }: Failure): Cure[] {
+	if (!action?.doubt?.isElsewhere) return [];
+	const { named } = action.doubt;
+	const plain = { advice: askForMachine(named[0] ?? machines.at(-1)!.name) };
+	if (named.length !== 1) return [plain];
+	return [{ advice: `If it's meant for ${named[0]!}, say so.`, fix: suggest(`on ${named[0]!}`, section) }, plain];
 }
 
 function forOtherPower(failure: Failure): Cure[] {

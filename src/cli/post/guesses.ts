@@ -62,6 +62,7 @@ function guessedPlace({ block, code, hints }: Section): string | undefined {
 	// Play with Docker's `.term2` names the machine, as a hint does.
 	if (hints.on || /^term\d$/.test(code.language) || commands.every(({ text }) => isForManager(summaryOf(text))))
 		return undefined;
+	if (commands.some(({ doubt }) => doubt?.isElsewhere)) return undefined;
 	const names = [...new Set(commands.map(({ ranOn, machine }) => ranOn ?? machine))];
 	if (names.every((name) => mentions(`${code.title} ${code.text}`, name))) return undefined;
 	// The hint runs the whole block on each machine, so it can't describe a block whose commands run in different places.

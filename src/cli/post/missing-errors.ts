@@ -10,6 +10,8 @@ export interface Warning {
 	advice: string;
 	/** The hint that the author should paste. The check has replayed the post with it, and the command failed. */
 	fix?: Suggestion;
+	/** True if the warning is about a stop whose machine is a guess, and not about a missing error. */
+	isGuess?: true;
 }
 
 type Action = ReportedBlock['actions'][number];

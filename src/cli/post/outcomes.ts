@@ -74,6 +74,8 @@ export function outcomesOf({ actions, broken, mayFail, line }: ReportedBlock): O
 		const end = output.split('\n').filter((one) => one && !PROGRESS.test(one));
 		const message = [`${actionText(action)} fails (${why})`, ...end.slice(-MAX_OUTPUT_LINES), ...notes].join('\n');
 		const problem: Problem = { kind: isSetup ? 'setup' : 'command', line: action.line, message };
+		// Each stop needs its own hint, so no two of them may look like the same error.
+		if (action.doubt?.isElsewhere) return [{ machine, text, output: `line ${action.line}`, action, problem }];
 		return [{ machine, text, output: reason === 'off' ? `${machine} is not running` : output, action, problem }];
 	});
 	return [

@@ -103,6 +103,8 @@ const counted = (count: number, noun: string): string => `${count} ${noun}${coun
 function totalsLine(report: PostReport, buttons: number, causes: number): string {
 	const { blocks, problems, warnings, unused, lacksServices } = report;
 	const more = problems.length - causes;
+	const missing = warnings.filter(({ isGuess }) => !isGuess).length;
+	const guessed = warnings.length - missing;
 	const marked = blocks.filter(
 		({ mayFail, actions, broken }) =>
 			mayFail && (broken.length > 0 || actions.some(({ status, isSetup }) => status === 'failed' && !isSetup))
@@ -111,9 +113,10 @@ function totalsLine(report: PostReport, buttons: number, causes: number): string
 		`${counted(blocks.length, 'block')}, ${buttons} with a button, ${counted(causes, 'problem')} found`,
 		more > 0 ? `, causing ${counted(more, 'more failure')}` : '',
 		marked > 0 ? `. ${counted(marked, 'block')} ${marked === 1 ? 'fails' : 'fail'} on purpose` : '',
-		warnings.length > 0
-			? `. Warning: ${counted(warnings.length, 'error')} in your post ${warnings.length === 1 ? "doesn't" : "don't"} happen`
+		missing > 0
+			? `. Warning: ${counted(missing, 'error')} in your post ${missing === 1 ? "doesn't" : "don't"} happen`
 			: '',
+		guessed > 0 ? `. Warning: the machine is a guess for ${counted(guessed, 'command')}` : '',
 		lacksServices ? ". Warning: none of the post's services ran" : '',
 		unused.length > 0 ? `. Not used: ${unused.length} (see above)` : ''
 	].join('');

@@ -3,7 +3,7 @@ import { postHints } from '../../languages/en/post-hints.ts';
 import { planPost } from '../../post/plan.ts';
 import type { PostPlan } from '../../post/post-types.ts';
 import { InputError } from '../../site/input-error.ts';
-import { brief } from './action-text.ts';
+import { actionText, brief } from './action-text.ts';
 import { Causes } from './causes.ts';
 import { checkSeries, type CheckedPost } from './check.ts';
 import { curesFor, type Cure } from './cures.ts';
@@ -13,6 +13,7 @@ import { outcomesOf, reportBlocks, type Problem } from './outcomes.ts';
 import { outlineOf, type Outline, type ReportedBlock, type Suggestion } from './outline.ts';
 import { pasteLines, type PostFormat } from './paste-lines.ts';
 import { isPage, readPost } from './read-post.ts';
+import { askForMachine, withDoubts } from './stops.ts';
 import { failureKey, missingKey, CureTrials } from './trials.ts';
 
 export interface PostReport extends Omit<CheckedPost, 'blocks'> {
@@ -31,7 +32,7 @@ export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	guesses: Suggestion[];
 	unused: Unused[];
 	problems: Problem[];
-	/** Warnings about commands that succeed, although the post says that they fail. A warning doesn't affect the exit code. */
+	/** Errors in the post that don't happen, and stops on a guessed machine. A warning doesn't affect the exit code. */
 	warnings: Warning[];
 }
 
@@ -58,7 +59,7 @@ export function planPage(file: string, text: string, before: readonly Page[] = [
 	const previous = before.findLast(
 		(one) => series !== undefined && one.series === series && one.plan.blocks.length > 0
 	);
-	const plan = planPost(post.parts, previous?.plan.cluster, series !== undefined);
+	const plan = withDoubts(planPost(post.parts, previous?.plan.cluster, series !== undefined), post.parts);
 	if (plan.blocks.flatMap(({ setup, actions }) => [...setup, ...actions]).length > MAX_ACTIONS)
 		throw new InputError(`${file} has more than ${MAX_ACTIONS} commands, which is Swarmlab's limit`);
 	const markdown = isPage(file, text) ? undefined : text.split(/\r\n?|\n/);
@@ -108,7 +109,7 @@ export function reportOnSeries(pages: readonly Page[]): PostReport[] {
 			guesses: guessesIn(outline, continues !== undefined),
 			unused: unusedIn(outline),
 			problems,
-			warnings: warningsOf(reportBlocks(parts, checked, true), n, format, outline, trials)
+			warnings: [...warningsOf(reportBlocks(parts, checked, true), n, format, outline, trials), ...guessedStops(blocks)]
 		};
 	});
 }
@@ -181,6 +182,18 @@ function warningsOf(
 			return { ...warning, advice };
 		})
 	);
+}
+
+function guessedStops(blocks: readonly ReportedBlock[]): Warning[] {
+	return blocks
+		.flatMap(({ actions }) => actions)
+		.filter(({ doubt, remark }) => doubt && !doubt.isElsewhere && !remark)
+		.map((action) => ({
+			line: action.line,
+			message: `${actionText(action)} may be meant for another machine`,
+			advice: askForMachine(action.machine),
+			isGuess: true
+		}));
 }
 
 function adviceOf(

@@ -7,6 +7,7 @@ import type { Cure } from './cures.ts';
 import { missingErrorsIn, type MissingError } from './missing-errors.ts';
 import { outcomesOf, reportBlocks, type Outcome } from './outcomes.ts';
 import type { Outline } from './outline.ts';
+import { withDoubts } from './stops.ts';
 
 interface Source {
 	parts: readonly PostPart[];
@@ -119,8 +120,10 @@ function withCure(parts: readonly PostPart[], { fix, edit }: Cure, { sections }:
 
 function planSeries(pages: readonly Source[]): PostPlan[] {
 	const plans: PostPlan[] = [];
-	for (const { parts, series } of pages)
-		plans.push(planPost(parts, plans.findLast(({ blocks }) => blocks.length > 0)?.cluster, series !== undefined));
+	for (const { parts, series } of pages) {
+		const earlier = plans.findLast(({ blocks }) => blocks.length > 0)?.cluster;
+		plans.push(withDoubts(planPost(parts, earlier, series !== undefined), parts));
+	}
 	return plans;
 }
 
