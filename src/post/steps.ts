@@ -49,6 +49,9 @@ export interface SourceBlock {
 export const OPENS_SHELL = /docker (?:container )?(?:exec|run) (?!.*-d\b)(?=.*-(?:it|ti|i -t)\b).*\b(?:ba|a|z)?sh$/;
 const USAGE =
 	/\s\[(?:[A-Z]{3}|options|flags|--?[a-z]|\w+\||\p{Script=Han})|\s\(\w+\|\w+\)|^[a-z ]+：|\s(?:COMMAND|SERVICE|NODE)(?: |$)/u;
+/** Matches what only a synopsis has: `[OPTIONS]`, or an operand that can be repeated, such as `[STACK...]`. */
+const SYNOPSIS =
+	/^(?:sudo )?docker [^"']*?\s(?:\[(?:OPTIONS|options|flags)\]|\[[a-zA-Z<][\w<>=:|-]* ?(?:\]?\.{3}|\]?…))/;
 const PLACEHOLDER = /<\p{L}[\p{L}\d _/:|.-]*(?<! )>/u;
 /**
  * Matches a plausible command: a lower-case program with arguments, or an assignment. Rejects punctuation that's
@@ -66,7 +69,9 @@ export const isRunByHint = ({ run, setup, on, fails }: BlockHints): boolean => B
  */
 export function readCommands(block: SourceBlock, shell: CommandStep | undefined): CommandStep[] {
 	const isScript = isRunByHint(block.hints);
-	const commands = stepsIn(block.code, block, shell);
+	const commands = stepsIn(block.code, block, shell).filter(
+		({ summary }) => block.hints.run ?? !SYNOPSIS.test(summary)
+	);
 	if (!isScript) return commands.some(isLikelyCommand) && !commands.every(isUsage) ? commands : [];
 	// If the author marked Docker's output as runnable, run the join command that it contains.
 	const offer = block.code.indexOf('docker swarm join ');

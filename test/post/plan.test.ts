@@ -36,6 +36,8 @@ describe.each(['', 'bash', 'yaml', 'routeros', 'javascript'])('in the language %
 		offer('worker', 'SWMTKN-1-a'),
 		'web scaled to 3',
 		'docker service ps [OPTIONS] SERVICE',
+		'docker stack rm STACK [STACK...]',
+		'docker node rm <node> [node]...',
 		'docker service scale <service>=<replicas>',
 		'{\n  "a": 1\n}',
 		'export default {\n};',
@@ -78,6 +80,11 @@ it("saves a file on the machine that uses it, and doesn't overwrite it with an e
 		actions('m$ docker node ls', code('a', '', 'a.conf'), say('Add this to a.conf:'), 'b', 'm$ ls', 'w$ wc a.conf')
 	).toEqual(['m: docker node ls', 'w: save a.conf', 'm: ls', 'w: wc a.conf']);
 	expect(actions(say('Edit stack.yml:'), 'deploy:\n  replicas: 2', `${STACK}\n  ...`)).toEqual([]);
+});
+
+it('leaves out a synopsis among commands', () => {
+	expect(actions('docker service rm SERVICE [SERVICE...]\ndocker node ls')).toEqual(['manager1: docker node ls']);
+	expect(actions('docker run alpine echo "a [b...]"')).toHaveLength(1);
 });
 
 it.each([
