@@ -12,6 +12,7 @@ import {
 } from './file-names.ts';
 import { startsWithInnerPrompt, splitPrompt } from './prompts.ts';
 import {
+	continuedIn,
 	isRunByHint,
 	OPENS_SHELL,
 	readCommands,
@@ -56,7 +57,8 @@ class StepReader {
 		}
 		const commands = isSession || isRunByHint(hints) ? readCommands(block, this.shell) : [];
 		if (above && commands.length === 0) above.output = code;
-		for (const command of commands) this.addCommand(command);
+		const open = this.steps.at(-1) === this.shell ? this.shell : undefined;
+		for (const command of open ? continuedIn(open, commands) : commands) this.addCommand(command);
 	}
 
 	/** Handles a block that contains a stack file followed by commands. Returns false for any other block. */

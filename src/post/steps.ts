@@ -3,6 +3,7 @@ import { SCRIPT_NAMES } from '../core/lesson/parse/fence-names.ts';
 import type { BlockHints } from './hints.ts';
 import { isKnownCommand } from './line-kinds.ts';
 import { POST_LIMITS } from './post-limits.ts';
+import { startsWithInnerPrompt, type PromptedLine } from './prompts.ts';
 import { isThingPlaceholder, referencesIn, withValue } from './references.ts';
 import { INIT, JOIN, summaryOf } from './swarm-commands.ts';
 import { readTranscript } from './transcript.ts';
@@ -46,7 +47,12 @@ export interface SourceBlock {
 	hints: BlockHints;
 }
 
-export const OPENS_SHELL = /docker (?:container )?(?:exec|run) (?!.*-d\b)(?=.*-(?:it|ti|i -t)\b).*\b(?:ba|a|z)?sh$/;
+export const OPENS_SHELL =
+	/docker (?:container )?(?:exec|run) (?!.*-d(?:etach)?\b)(?=.*-(?:it|ti|i -t)\b).*(?<!\.)\b(?:ba|a|z)?sh$/;
+/** Matches commands that containers rarely have, so a post that runs them has left the container's shell. */
+const FOR_MACHINE = /^(?:sudo|ssh|systemctl|docker)\b/;
+const SAYS_INSIDE = /\b(?:in|inside|within) (?:the|this|that|its) (?:[\w-]+ )?(?:container|shell)\b|容器[内里中]/i;
+const SAYS_OUTSIDE = /\b(?:exit|leave|outside|host|another|second|new)\b|退出|宿主|另/i;
 const USAGE =
 	/\s\[(?:[A-Z]{3}|options|flags|--?[a-z]|\w+\||\p{Script=Han})|\s\(\w+\|\w+\)|^[a-z ]+：|\s(?:COMMAND|SERVICE|NODE)(?: |$)/u;
 /** Matches what only a synopsis has: `[OPTIONS]`, or an operand that can be repeated, such as `[STACK...]`. */
@@ -84,13 +90,19 @@ function stepsIn(code: string, block: SourceBlock, shell: CommandStep | undefine
 	let opener: CommandStep | undefined;
 	const entries = readTranscript(code, { shell, isScript: isRunByHint(block.hints) });
 	const lastExit = entries.findLastIndex(({ text }) => text === 'exit');
+	// A block with a container's own prompt shows where the shell ends. Otherwise, the prompts may look alike.
+	const mayLookAlike = !code.split('\n').some(startsWithInnerPrompt);
 	for (const [i, entry] of entries.entries()) {
 		if (entry.type === 'text') {
 			lead = entry.text.trim().slice(-POST_LIMITS.lead);
 			continue;
 		}
 		const summary = summaryOf(entry.text);
-		const isInside = opener && (i <= lastExit || (!entry.node && (!entry.prompt || entry.prompt !== opener.prompt)));
+		const isInside =
+			opener &&
+			(i <= lastExit ||
+				(!entry.node && (!entry.prompt || entry.prompt !== opener.prompt)) ||
+				(mayLookAlike && !FOR_MACHINE.test(summary) && (!entry.node || isContainerPrompt(entry, opener))));
 		if (opener && isInside && !/^(?:sudo )?docker/.test(summary)) {
 			(opener.typed ??= []).push(entry.text);
 			if (summary === 'exit') opener = undefined;
@@ -101,6 +113,33 @@ function stepsIn(code: string, block: SourceBlock, shell: CommandStep | undefine
 		opener = OPENS_SHELL.test(summary) && !entry.typed ? steps.at(-1) : undefined;
 	}
 	return steps;
+}
+
+/** Returns true for a prompt such as `root@web:/#`. A container's shell has another host name, and doesn't begin in `~`. */
+const isContainerPrompt = ({ prompt, node }: PromptedLine, opener: CommandStep): boolean =>
+	node !== opener.node && /@.*[: ]\/\S*#$/.test(prompt);
+
+/**
+ * Returns a block's commands, with those that belong in an open shell typed into it. The shell is opened again, because
+ * each block runs by itself.
+ * @param shell the command right before the block, which has opened a shell in a container
+ */
+export function continuedIn(shell: CommandStep, commands: CommandStep[]): CommandStep[] {
+	const [first] = commands;
+	// A container with a name can't be run twice.
+	if (!first || shell.typed?.includes('exit') || shell.summary.includes('--name')) return commands;
+	const { block } = first;
+	const isAnnounced = SAYS_INSIDE.test(block.lead) && !SAYS_OUTSIDE.test(block.lead);
+	const exit = commands.findIndex(({ summary }) => summary === 'exit');
+	const end = commands.findIndex(
+		(one, i) =>
+			(exit >= 0 && i > exit) ||
+			FOR_MACHINE.test(one.summary) ||
+			!(one.node ? isContainerPrompt(one, shell) : isAnnounced || exit > 0)
+	);
+	const inside = commands.slice(0, end < 0 ? undefined : end);
+	if (inside.length === 0 || block.hints.on) return commands;
+	return [{ ...shell, output: '', typed: inside.map(({ text }) => text), block }, ...commands.slice(inside.length)];
 }
 
 const isLikelyCommand = ({ prompt, summary, block, text }: CommandStep): boolean =>

@@ -90,9 +90,28 @@ it('leaves out a synopsis among commands', () => {
 it.each([
 	['$ docker exec -it a sh\n/ # ls\nbin\n/ # exit'],
 	['docker exec -it a sh\nls\nexit'],
+	['docker exec -it a sh', '$ ls\n$ exit'],
+	['docker exec -it a sh', 'root@web:/# ls\nroot@web:/# exit'],
 	['docker exec -it a sh', 'root@0123456789ab:/# ls\nroot@0123456789ab:/# exit']
 ])('types into a container: %j', (...post) => {
 	expect(actions(...post).at(-1)).toBe('manager1: docker exec -it a sh < ls < exit');
+});
+
+it.each<[Post, string]>([
+	[['$ docker exec -it a sh\n$ rm x\n$ docker ps\n$ ls'], 'docker exec -it a sh < rm x; docker ps; ls'],
+	[['# docker exec -it a sh\n# rm x'], 'docker exec -it a sh < rm x'],
+	[['root@m:~# docker exec -it a sh\nroot@web:/app# rm x\nroot@m:~# ls'], 'docker exec -it a sh < rm x; ls'],
+	[['docker exec -it a sh', say('Inside the container:'), 'rm x'], 'docker exec -it a sh; docker exec -it a sh < rm x'],
+	[['docker exec -it a sh', say('Then:'), 'ls'], 'docker exec -it a sh; ls'],
+	[['$ docker exec -it a sh\n/ #\n$ ls'], 'docker exec -it a sh; ls'],
+	[['$ docker exec -it a /init.sh\n$ ls'], 'docker exec -it a /init.sh; ls'],
+	[['$ docker run --detach -it alpine sh\n$ ls'], 'docker run --detach -it alpine sh; ls']
+])("tells a container's lines from the machine's: %j", (post, expected) => {
+	expect(
+		actions(...post)
+			.join('; ')
+			.replace(/\w+: /g, '')
+	).toBe(expected);
 });
 
 it.each<[string, Post]>([
