@@ -90,3 +90,8 @@ test("lists remarks and choices, which aren't problems", () => {
 		/Not needed here[^]*Already done[^]*Failed, as in the post[^]*not run[^]*Replaced <CONTAINER-ID>.*first of 2 containers/
 	);
 });
+
+test.each(['', '-d '])('quotes the log of a service whose containers exit: %s', (detach) => {
+	const { problems } = reportOn('a.md', post(`docker service create ${detach}--name db postgres:16`));
+	expect(problems[0]!.message).toMatch(/non-zero exit \(1\)\nIts log says: .*superuser password is not specified/);
+});

@@ -26,6 +26,8 @@ export type CheckedAction = DoubtedAction &
 interface BrokenService {
 	name: string;
 	error: string;
+	/** The last error in the log of a container that has exited. */
+	log?: string;
 }
 
 export interface CheckedBlock extends Pick<PostBlock, 'part' | 'mayFail'> {
@@ -60,6 +62,9 @@ export function checkSeries(plans: readonly PostPlan[]): CheckedPost[] {
 	const notes: string[] = [];
 	world.sim.notes.listen((note) => notes.push(note));
 	const deployments = new Deployments(world.view);
+	world.sim.trace.listen((event) => {
+		if (event.type === 'error') deployments.logs.set(event.task.split('.').at(-1)!, event.text.value);
+	});
 	const posts = plans.map((plan) => {
 		const blocks = plan.blocks.map(({ part, mayFail, setup, actions }) => {
 			const block: CheckedBlock = { part, mayFail, actions: [], broken: [] };
@@ -155,9 +160,17 @@ function errorOf(view: ClusterView, service: ServiceSummary): string | undefined
  */
 class Deployments {
 	readonly ran = new Set<string>();
+	/** The last error that each task's program has logged, by task ID. */
+	readonly logs = new Map<string, string>();
 	private readonly services = new Map<
 		string,
-		{ service: ServiceSummary; block: CheckedBlock; error: string | undefined; hasRun: boolean }
+		{
+			service: ServiceSummary;
+			block: CheckedBlock;
+			error: string | undefined;
+			log: string | undefined;
+			hasRun: boolean;
+		}
 	>();
 
 	constructor(private readonly view: ClusterView) {}
@@ -175,17 +188,19 @@ class Deployments {
 				this.ran.add(service.name);
 			const isUnplaced = diagnoseService(this.view, service)?.kind === 'placement';
 			const hadRun = isSame === true && known.hasRun;
+			const exited = tasks.findLast(({ err }) => err === error && err.includes('non-zero exit'));
 			this.services.set(service.id, {
 				service,
 				block: isSame ? known.block : block,
 				error: hadRun && isUnplaced ? undefined : error,
+				log: exited && this.logs.get(exited.id),
 				hasRun: hadRun || (isRunning && error === undefined)
 			});
 		}
 	}
 
 	blameBlocks(): void {
-		for (const { service, block, error } of this.services.values())
-			if (error !== undefined) block.broken.push({ name: service.name, error });
+		for (const { service, block, error, log } of this.services.values())
+			if (error !== undefined) block.broken.push({ name: service.name, error, ...(log && { log }) });
 	}
 }

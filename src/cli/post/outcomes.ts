@@ -53,6 +53,8 @@ function reportBlock({ text, line }: PostPart, block: CheckedBlock | undefined, 
 	};
 }
 
+const logLines = (log: string | undefined): string[] => (log ? [`Its log says: ${log}`] : []);
+
 export type Outcome = Attempt & { action?: CheckedAction; problem?: Problem };
 
 /** Returns what has worked in a block and what's a problem. Expected failures are neither. */
@@ -72,7 +74,12 @@ export function outcomesOf({ actions, broken, mayFail, line }: ReportedBlock): O
 		const output = service?.error ?? action.output;
 		const why = action.problem ?? (reason ? REASONS[reason] : `exit code ${action.code}`);
 		const end = output.split('\n').filter((one) => one && !PROGRESS.test(one));
-		const message = [`${actionText(action)} fails (${why})`, ...end.slice(-MAX_OUTPUT_LINES), ...notes].join('\n');
+		const message = [
+			`${actionText(action)} fails (${why})`,
+			...end.slice(-MAX_OUTPUT_LINES),
+			...logLines(service?.log),
+			...notes
+		].join('\n');
 		const problem: Problem = { kind: isSetup ? 'setup' : 'command', line: action.line, message };
 		// Each stop needs its own hint, so no two of them may look like the same error.
 		if (action.doubt?.isElsewhere) return [{ machine, text, output: `line ${action.line}`, action, problem }];
@@ -80,11 +87,15 @@ export function outcomesOf({ actions, broken, mayFail, line }: ReportedBlock): O
 	});
 	return [
 		...ofActions,
-		...[...unsaid].map(({ name, error }): Outcome => ({
+		...[...unsaid].map(({ name, error, log }): Outcome => ({
 			machine: '',
 			text: actions.find(({ text }) => creates(text, { kind: 'service', name }))?.text ?? name,
 			output: error,
-			problem: { kind: 'service', line, message: `the service ${name} doesn't run: ${error}` }
+			problem: {
+				kind: 'service',
+				line,
+				message: [`the service ${name} doesn't run: ${error}`, ...logLines(log)].join('\n')
+			}
 		}))
 	];
 }
