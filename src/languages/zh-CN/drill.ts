@@ -110,7 +110,7 @@ export const drill: DrillReportTexts = {
 		stillStarting: ({ service }) => [
 			`等了 15 分钟，\`${service}\` 仍未就绪。`,
 			'它也没有失败，所以演练跳过了它。',
-			'看看健康检查里的时间是不是太长。'
+			'看看健康检查里的时间是不是太长。如果 `test` 是列表，第一项必须是 `CMD` 或 `CMD-SHELL`。'
 		],
 		wrongPort: ({ service, name, detail }) => [
 			`访客访问不到 \`${service}\`。`,

@@ -110,7 +110,7 @@ const findings: Record<Cause, FindingText> = {
 	stillStarting: ({ service }) => [
 		`\`${service}\` wasn't ready after 15 minutes.`,
 		"It hasn't failed either, so the drill left it out.",
-		'Check the times in its health check.'
+		'Check the times in its health check. If its `test` is a list, it has to begin with `CMD` or `CMD-SHELL`.'
 	],
 	wrongPort: ({ service, name, detail }) => [
 		`Visitors can't reach \`${service}\`.`,

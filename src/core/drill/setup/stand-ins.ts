@@ -28,7 +28,8 @@ export function standIn(service: Service, port: number, written: YamlMap): Scrip
 	const probe = (check: string): string => (ALWAYS_PASSES.test(check) ? 'true' : `curl -fs http://127.0.0.1:${port}/`);
 	const builtIn = service.isJob ? undefined : builtInCheck(service);
 	if (service.isJob) delete written['healthcheck'];
-	else if (checkOf(service) !== '' || (own && !own.test && !own.disable))
+	// A check without CMD stays as it is, because it would keep the real service from starting too.
+	else if ((checkOf(service) !== '' && /^CMD(-SHELL)?$/.test(own!.test![0]!)) || (own && !own.test && !own.disable))
 		mapAt(written, 'healthcheck')['test'] = probe(checkOf(service));
 	return {
 		name,

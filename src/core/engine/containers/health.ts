@@ -23,6 +23,12 @@ export function probeOf(config: HealthConfig | undefined): string[] | undefined 
 	return undefined;
 }
 
+/**
+ * Returns true if a task only counts as running once its container is healthy. A check that begins with neither CMD nor
+ * CMD-SHELL never runs, so its task waits forever. Source: moby executor/container/controller.go.
+ */
+export const waitsForHealth = (config: HealthConfig | undefined): boolean => (config?.Test?.[0] ?? 'NONE') !== 'NONE';
+
 /** Runs the health checks of a daemon's containers. */
 export class HealthMonitor {
 	private readonly probing = new Map<string, Proc>();

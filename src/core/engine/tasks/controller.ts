@@ -9,7 +9,7 @@ import { AttachmentController } from './attachment.ts';
 import { isRunning, type ContainerRecord } from '../containers/record.ts';
 import { credentialsOf } from '../../formats/registry-auth.ts';
 import { checkResources } from '../containers/resources.ts';
-import { probeOf } from '../containers/health.ts';
+import { waitsForHealth } from '../containers/health.ts';
 import { canReadLogs } from '../logs/log-config.ts';
 import { noteLostPorts, noteStaleRecords } from '../networks/update-notes.ts';
 import { taskFiles } from './files.ts';
@@ -119,7 +119,7 @@ class TaskController implements Controller {
 			if (error instanceof ApiError) throw new TaskError(`starting container failed: ${error.message}`);
 			throw error;
 		}
-		if (!probeOf(record.config.Healthcheck)) {
+		if (!waitsForHealth(record.config.Healthcheck)) {
 			this.activate();
 			return;
 		}
