@@ -55,6 +55,7 @@ import { tar } from './files/tar.ts';
 import { tee } from './text/tee.ts';
 import { telnet } from './network/telnet.ts';
 import { stty, tput } from './system/stty-tput.ts';
+import { testProgram } from './system/test.ts';
 import { timeout } from './system/timeout.ts';
 import { touch } from './files/touch.ts';
 import { tr } from './text/tr.ts';
@@ -142,7 +143,9 @@ export const PROGRAMS: ProgramTable = {
 		xargs,
 		yes
 	},
+	conditions: { '[': testProgram('['), test: testProgram('test') },
 	busybox: {
+		'[[': testProgram('[['),
 		nc: busyboxNc,
 		nslookup: busyboxNslookup,
 		ping: busyboxPing,

@@ -15,7 +15,8 @@ const NAMES = {
 		'shuf', 'sleep', 'sort', 'stat', 'stty', 'sudo', 'tac', 'tail', 'tar', 'tee', 'telnet', 'timeout', 'touch',
 		'tput', 'tr', 'true', 'uname', 'uniq', 'watch', 'wc', 'wget', 'which', 'whoami', 'xargs', 'yes'
 	],
-	busybox: ['nc', 'nslookup', 'ping', 'ps', 'wget'],
+	conditions: ['[', 'test'],
+	busybox: ['[[', 'nc', 'nslookup', 'ping', 'ps', 'wget'],
 	inetutils: ['ping'],
 	packageManagers: ['apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum']
 } as const;
@@ -67,6 +68,8 @@ export const processFinders = (['killall', 'pgrep', 'pidof'] as const).map((name
 
 /** The programs that are installed on every machine. */
 export const shellPrograms = [...programs('usual'), ...tools('usual'), ...viewers, jq];
+/** The programs `test` and `[`, for callers without a shell, such as health checks. */
+export const conditionPrograms = programs('conditions');
 /** The BusyBox versions of commands, for images such as alpine and busybox. */
 export const busyboxPrograms = [...programs('busybox'), ...tools('busybox')];
 /** The commands of Debian images that differ from the versions on machines. */

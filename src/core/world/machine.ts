@@ -14,7 +14,14 @@ import type { DiscoveryService } from '../classic/services/discovery-service.ts'
 import type { DockerOptions } from '../docker/connection.ts';
 import { composeProgram, dockerProgram } from '../docker/lazy.ts';
 import { MissingProgram } from '../programs/missing.ts';
-import { busyboxPrograms, inetutils, packageManagers, processFinders, shellPrograms } from '../programs/table.ts';
+import {
+	busyboxPrograms,
+	conditionPrograms,
+	inetutils,
+	packageManagers,
+	processFinders,
+	shellPrograms
+} from '../programs/table.ts';
 import { HISTORY_FILE } from '../shell/line-editor/history.ts';
 import { startLoginShell, type ShellState } from '../shell/shell.ts';
 import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal/terminal-size.ts';
@@ -172,7 +179,7 @@ export class Machine implements LinuxMachine {
 			if (!this.isOn || !this.engine.isUp)
 				sim.trace.emit({ type: 'raft.load', where: shape.name, snapshot: 0, commit: 0, entries: [] });
 		});
-		for (const program of [...shellPrograms, ...processFinders, ...options.programs])
+		for (const program of [...shellPrograms, ...conditionPrograms, ...processFinders, ...options.programs])
 			this.programs.set(program.name, program);
 		const style = systemdStyle(this.era.hardware.operatingSystem);
 		const journal = new Journal(sim, this.files, shape.name, style);
@@ -507,7 +514,10 @@ export class Machine implements LinuxMachine {
 		this.rename(this.staticHostname || this.hostname);
 		const scope = this.scope;
 		const table = new Map(
-			[...shellPrograms, ...packageManagers, redisCliProgram, this.tcpdump].map((program) => [program.name, program])
+			[...shellPrograms, ...conditionPrograms, ...packageManagers, redisCliProgram, this.tcpdump].map((program) => [
+				program.name,
+				program
+			])
 		);
 		const named = (programs: readonly Program[]): [string, Program][] =>
 			programs.map((program) => [program.name, program]);

@@ -21,7 +21,7 @@ const MISSING_IN_BOTH = `chpasswd chroot cksum comm dmesg expand factor fallocat
 const MISSING = {
 	busybox:
 		names(`${MISSING_IN_BOTH} arp arping bc brctl bunzip2 bzip2 cal crond crontab dc delgroup deluser fuser ifconfig iostat ipcalc
-		killall lsof mkpasswd pgrep pstree route strings sysctl traceroute tree unix2dos unzip usleep whois`),
+		killall lsof mkpasswd pgrep pstree route strings sysctl time traceroute tree unix2dos unzip usleep whois`),
 	debian:
 		names(`${MISSING_IN_BOTH} apt-cache apt-mark b2sum base32 csplit dpkg findmnt fmt iconv join ldconfig ldd locale lsblk lscpu
 		numfmt perl runuser script userdel usermod`)

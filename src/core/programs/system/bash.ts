@@ -83,7 +83,7 @@ interface StartOptions {
 }
 
 /** Creates the interpreter for a shell that has no parent shell, such as a container's first process. */
-function* createRootShell(sys: Sys, name: string): Process<Interpreter> {
+export function* createRootShell(sys: Sys, name: string): Process<Interpreter> {
 	const proc = yield* self();
 	const open = (fd: 0 | 1 | 2, end: ConstructorParameters<typeof OpenFile>[0]): [number, OpenFile] => {
 		const terminal = sys.terminal(fd);

@@ -3,7 +3,7 @@ import { BINARY_TESTS, testBinary, testUnary, UNARY_TESTS } from '../interpreter
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { Builtin } from './table.ts';
 
-class TestError extends Error {
+export class TestError extends Error {
 	override name = 'TestError';
 }
 
@@ -26,7 +26,7 @@ export const test: Builtin = function* (shell, args, name) {
 	}
 };
 
-function evaluateTest(shell: Interpreter, args: readonly string[]): boolean {
+export function evaluateTest(shell: Interpreter, args: readonly string[]): boolean {
 	const [a, b, c] = args as [string, string, string];
 	switch (args.length) {
 		case 0:

@@ -14,3 +14,11 @@ test.each([
 	swarm.run('docker stack rm app', 30);
 	expect(swarm.text('docker ps -q')).toBe('');
 });
+
+test.each(['alpine', 'debian'])('%s has test and [ as programs', (image) => {
+	const swarm = smallSwarm();
+	swarm.run(`docker run -d --name one -w /etc ${image} sleep 900`);
+	const commands = ['test -f passwd', '/usr/bin/test -d passwd', '[ -s passwd ]', '[ -s passwd', 'env test 1 -lt 2'];
+	expect(commands.map((command) => swarm.run(`docker exec one ${command}`).code)).toEqual([0, 1, 0, 2, 0]);
+	expect(swarm.run('echo /etc | xargs test -d').code).toBe(0);
+});
