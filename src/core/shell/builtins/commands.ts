@@ -64,7 +64,7 @@ export const command: Builtin = function* (shell, args) {
 			yield* shell.write(2, 'command: usage: command [-pVv] command [arg ...]\n');
 			return 2;
 		}
-		return yield* shell.runNested('command', () =>
+		return yield* shell.runNested('builtin', 'command', () =>
 			dispatch(shell, name, rest, [], args.join(' '), { skipFunctions: true })
 		);
 	}

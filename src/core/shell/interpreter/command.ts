@@ -123,7 +123,7 @@ function* runFunction(shell: Interpreter, name: string, args: readonly string[])
 	shell.functionDepth++;
 	shell.variables.push();
 	try {
-		return yield* shell.runNested(name, () =>
+		return yield* shell.runNested('function', name, () =>
 			node.body.type === 'CompoundList' ? shell.runList(node.body) : runNode(shell, node.body)
 		);
 	} catch (error) {

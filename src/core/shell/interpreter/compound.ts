@@ -134,7 +134,7 @@ function* runBlock(shell: Interpreter, node: CompoundCommand): Process<number> {
 		case 'Case':
 			return yield* runCase(shell, node);
 		case 'BraceGroup':
-			return yield* shell.runNested('group', () => shell.runList(node.body));
+			return yield* shell.runNested('group', '{', () => shell.runList(node.body));
 		case 'Subshell':
 			return yield* runSubshell(shell, node);
 		case 'TestCommand':

@@ -130,6 +130,8 @@ export class Interpreter {
 	returnDepth = 0;
 	functionDepth = 0;
 	nesting = 0;
+	/** The part of `nesting` that each limited kind of call accounts for. */
+	private readonly depths = { function: 0, builtin: 0 };
 	/** Number of enclosing conditions. `set -e` is ignored while this is positive. */
 	conditionDepth = 0;
 	readonly group: ProcGroup | undefined;
@@ -436,21 +438,28 @@ export class Interpreter {
 		const outer = { source: this.source, firstLine: this.firstLine, position: this.position, isTraced: this.isTraced };
 		this.isTraced = false;
 		try {
-			return yield* this.runNested('eval', () => this.runText(text));
+			return yield* this.runNested('builtin', 'eval', () => this.runText(text));
 		} finally {
 			Object.assign(this, outer);
 		}
 	}
 
-	/** Calls `run` one nesting level deeper. Throws at NESTING_MAX to stop infinite recursion. */
-	*runNested<T>(what: string, run: () => Process<T>): Process<T> {
-		if (this.nesting >= NESTING_MAX)
-			throw new ShellError(`${what}: maximum function nesting level exceeded (${NESTING_MAX})`);
+	/**
+	 * Calls `run` one nesting level deeper. Throws at NESTING_MAX calls of one kind to stop infinite recursion. Groups
+	 * don't count, because the parser limits their depth.
+	 */
+	*runNested<T>(kind: 'function' | 'builtin' | 'group', name: string, run: () => Process<T>): Process<T> {
+		if (kind !== 'group') {
+			if (this.depths[kind] >= NESTING_MAX)
+				throw new ShellError(`${name}: maximum function nesting level exceeded (${NESTING_MAX})`);
+			this.depths[kind]++;
+		}
 		this.nesting++;
 		try {
 			return yield* nested(run());
 		} finally {
 			this.nesting--;
+			if (kind !== 'group') this.depths[kind]--;
 		}
 	}
 
