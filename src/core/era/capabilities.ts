@@ -118,6 +118,8 @@ const CAPABILITIES = {
 	ipv6Loopback: { since: '29' },
 	/** Errors from mounting a volume's device mention populating the volume, and mask the password (since 25.0). */
 	namesPopulating: { since: '28.2' },
+	/** The client's warnings say that pruning only removes anonymous volumes (since 23.0). */
+	prunesAnonymous: { since: '28.2' },
 	/** Anonymous volumes can be read-only. */
 	readOnlyAnonymous: { since: '29' },
 	/** Published ports are open on IPv6, too (20.10). */

@@ -61,8 +61,10 @@ export const volumeRoutes: readonly Route[] = [
 		method: 'POST',
 		path: '/volumes/prune',
 		since: '1.25',
-		*handler({ backend, query }) {
-			return json(200, yield* backend.volumes.prune(query.filters()));
+		*handler({ backend, query, version }) {
+			// Before API 1.42, pruning also removes named volumes, even on a newer engine.
+			const filters = isOlder(version, '1.42') ? { ...query.filters(), all: ['true'] } : query.filters();
+			return json(200, yield* backend.volumes.prune(filters));
 		}
 	},
 	{

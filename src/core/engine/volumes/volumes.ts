@@ -168,6 +168,8 @@ export class Volumes implements VolumeBackend {
 		const deleted: string[] = [];
 		for (const volume of [...this.disk.volumes.values()]) {
 			if (this.usedBy(volume.name).length > 0 || (!all && !volume.anonymous) || !matches(volume.labels, 0)) continue;
+			// Docker skips volumes with mount options, because removing them frees no space.
+			if (Object.keys(volume.options ?? {}).length > 0) continue;
 			this.delete(volume.name);
 			deleted.push(volume.name);
 		}

@@ -40,7 +40,9 @@ export const prune: Command = {
 		if (volumes && filters['until']) {
 			throw new CliError('ERROR: The "until" filter is not supported with "--volumes"');
 		}
-		if (!flags.bool('force') && !(yield* confirm(context, question(all, volumes, flags.list('filter'))))) return 0;
+		const kind = context.era.capabilities.prunesAnonymous ? 'anonymous volumes' : 'volumes';
+		const warning = question(all, volumes ? kind : '', flags.list('filter'));
+		if (!flags.bool('force') && !(yield* confirm(context, warning))) return 0;
 		const parts: Pruned[] = [
 			yield* pruneContainers(context, filters),
 			yield* pruneNetworks(context, filters),
@@ -55,11 +57,11 @@ export const prune: Command = {
 	}
 };
 
-function question(all: boolean, volumes: boolean, filters: readonly string[]): string {
+function question(all: boolean, volumes: string, filters: readonly string[]): string {
 	const items = [
 		'all stopped containers',
 		'all networks not used by at least one container',
-		...(volumes ? ['all anonymous volumes not used by at least one container'] : []),
+		...(volumes ? [`all ${volumes} not used by at least one container`] : []),
 		all ? 'all images without at least one container associated to them' : 'all dangling images',
 		all ? 'all build cache' : 'unused build cache'
 	];

@@ -4,6 +4,7 @@ import { CliError } from '../../errors.ts';
 import { encodeFilters, type FilterQuery } from '../../engine-client.ts';
 import { humanSize } from '../../format/units.ts';
 import type { VolumePruneResponse } from '../../../api/wire/volume.ts';
+import { isOlder } from '../../../era/api-version.ts';
 import type { Process } from '../../../sim/process.ts';
 import { confirm } from '../confirm.ts';
 import { filtersOf } from '../list-filters.ts';
@@ -27,7 +28,7 @@ export const prune: Command = {
 	args: NO_ARGS,
 	*run(context) {
 		const { flags } = context;
-		const which = flags.bool('all') ? 'all' : 'anonymous';
+		const which = flags.bool('all') || isOlder(context.engine.apiVersion, '1.42') ? 'all' : 'anonymous';
 		const question = `WARNING! This will remove ${which} local volumes not used by at least one container.\nAre you sure you want to continue?`;
 		const filters = filtersOf(flags);
 		if (flags.bool('all')) {
