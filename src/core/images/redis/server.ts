@@ -81,6 +81,11 @@ export function* runRedis(sys: ContainerSys): Process<number> {
 	const port = Number(config.get('port'));
 	const snapshot = new Snapshot(files, config, formatOf(sys.argv[0]!.includes('valkey') ? '7.2' : version));
 	const loaded = snapshot.load();
+	if (typeof loaded === 'string') {
+		if (loaded === 'Invalid argument') yield* log('#', 'Wrong signature trying to load DB from file');
+		yield* log('#', `Fatal error loading the DB: ${loaded}. Exiting.`);
+		return 1;
+	}
 	if (typeof loaded === 'number') {
 		yield* log('#', `Can't handle RDB format version ${loaded}`);
 		yield* snapshot.isAppendOnly

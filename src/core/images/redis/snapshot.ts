@@ -1,6 +1,6 @@
 import { isOlder } from '../../era/api-version.ts';
 import { unlessFileError, type Files } from '../../sim/fs/files.ts';
-import { joinPath } from '../../sim/fs/paths.ts';
+import { joinPath, parentPath } from '../../sim/fs/paths.ts';
 import type { Keys } from './commands.ts';
 import { parseJson } from '../../formats/lenient.ts';
 
@@ -43,18 +43,25 @@ export class Snapshot {
 
 	/**
 	 * Loads the saved keys. Like Redis, it ignores the snapshot if the append-only file is enabled.
-	 * @returns the keys, the file's format number if that is too new, or undefined if there's no usable file
+	 * @returns the keys, the file's format number if that is too new, the reason why a snapshot can't be read, or
+	 * undefined if there's no usable file
 	 */
-	load(): Keys | number | undefined {
+	load(): Keys | number | 'Permission denied' | 'Invalid argument' | undefined {
 		const path = this.isAppendOnly ? this.aofPath : this.path;
 		if (!this.files.exists(path)) return undefined;
 		const text = unlessFileError(() => this.files.read(path)) ?? '';
+		if (!this.isAppendOnly && !this.files.canAccess(path, 'read')) return 'Permission denied';
+		if (!this.isAppendOnly && text !== '' && !text.startsWith('REDIS')) return 'Invalid argument';
 		const format = Number(/^REDIS(\d*)/.exec(text)?.[1]);
 		return format > this.format ? format : (parseJson(text.replace(/^REDIS\d*\n/, '')) as Keys | undefined);
 	}
 
 	save(keys: Keys): void {
-		this.write(this.path, keys);
+		const { files, path } = this;
+		// Redis renames a new file over the old one, so the directory's permissions count, and the old file's don't.
+		const isOwn = (): boolean => files.stat(path).uid === files.user.uid && files.canAccess(path, 'write');
+		if (files.exists(path) && !(isOwn() && files.canAccess(parentPath(path), 'write'))) files.unlink(path);
+		this.write(path, keys);
 	}
 
 	append(keys: Keys): void {

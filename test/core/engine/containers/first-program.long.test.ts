@@ -22,3 +22,15 @@ test.each(['alpine', 'debian'])('%s has test and [ as programs', (image) => {
 	expect(commands.map((command) => swarm.run(`docker exec one ${command}`).code)).toEqual([0, 1, 0, 2, 0]);
 	expect(swarm.run('echo /etc | xargs test -d').code).toBe(0);
 });
+
+test('Redis overwrites a dump that was copied in while it ran, and loads one that was copied in while it was stopped', () => {
+	const swarm = smallSwarm();
+	swarm.run('docker run -d --name db redis', 2);
+	swarm.run('docker exec db sh -c "redis-cli set a 1; redis-cli save; redis-cli del a"; docker cp db:/data/dump.rdb .');
+	swarm.run('docker cp dump.rdb db:/data/; docker restart db', 2);
+	expect(swarm.text('docker exec db redis-cli get a')).toBe('\n');
+	swarm.run('docker stop db; docker cp dump.rdb db:/data/; docker start db', 2);
+	expect(swarm.text('docker exec db redis-cli get a')).toBe('1\n');
+	swarm.run('echo text > dump.rdb; docker stop db; docker cp dump.rdb db:/data/; docker start db', 2);
+	expect(swarm.text('docker logs db')).toContain('Wrong signature');
+});
