@@ -134,6 +134,10 @@ export interface MachineApi {
 	readonly rng: Rng;
 	/** Looks up a program by name on the PATH. */
 	program(name: string): Program | undefined;
+	/** Returns the directories that a container's program is in. On machines, it's in every standard directory. */
+	directoriesOf?(name: string): readonly string[];
+	/** Looks up a container's program by its absolute path, at which there's no file. */
+	programAt?(path: string): Program | undefined;
 	/** All program names on PATH, sorted. */
 	programNames(): string[];
 	readonly kernel?: Kernel | undefined;

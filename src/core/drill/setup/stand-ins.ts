@@ -1,4 +1,5 @@
 import type { YamlMap } from '../../docker/compose/yaml/read.ts';
+import { PATH } from '../../engine/images/source.ts';
 import type { ScriptedImage } from '../../world/cluster-shape.ts';
 import { checkOf, mapAt, type Service } from '../stack/services.ts';
 
@@ -24,6 +25,13 @@ export function standIn(service: Service, port: number, written: YamlMap): Scrip
 	const tag = `port-${port}`;
 	written['image'] = `${name}:${tag}`;
 	for (const key of ['command', 'entrypoint', 'user', 'working_dir', 'stop_signal']) delete written[key];
+	// The service's PATH is meant for its real image, and may not lead to the stand-in's program.
+	if (service.config.environment?.has('PATH')) {
+		const given = written['environment'];
+		if (Array.isArray(given))
+			written['environment'] = [...given.filter((one) => !String(one).startsWith('PATH=')), PATH];
+		else mapAt(written, 'environment')['PATH'] = PATH.slice('PATH='.length);
+	}
 	const { healthcheck: own } = service.config;
 	const probe = (check: string): string => (ALWAYS_PASSES.test(check) ? 'true' : `curl -fs http://127.0.0.1:${port}/`);
 	const builtIn = service.isJob ? undefined : builtInCheck(service);

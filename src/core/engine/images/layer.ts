@@ -91,6 +91,14 @@ function* programsOf(
 	for (const command of source.also ?? []) yield [`usr/bin/${command}`, 'command', command];
 }
 
+/** Returns the paths of a program's stub files in the layers of a locally created image. */
+export function programStubs({ layers }: ImageSource, program: string): string[] {
+	return layers
+		.flatMap(({ entries = [] }) => entries)
+		.filter((entry) => entry.name.endsWith(program) && readStandIn(entry)?.kind === 'program')
+		.map(({ name }) => `/${name}`);
+}
+
 /** Returns the key by which a program stub refers to the image that provides the program. */
 export function sourceKey({ registry = '', name, content }: ImageSource): string {
 	return `${registry}/${name}@${content}`;

@@ -2,6 +2,7 @@ import { JsonOmitted } from '../../sim/json-omitted.ts';
 import { appendOutput } from '../../sim/observer.ts';
 import { Budget } from '../../sim/limits/budget.ts';
 import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath, normalPath } from '../../sim/fs/paths.ts';
 import { LIMITS } from '../../sim/limits/limits.ts';
 import { withAddress } from '../../sim/net/localhost.ts';
 import type { Connection } from '../../sim/net/connection.ts';
@@ -26,6 +27,7 @@ import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { macOf } from '../networks/interfaces.ts';
 import { ListenError, type ContainerSys } from './program.ts';
 import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';
+import { directoriesOf, isEntrypointScript, nameAt } from './locations.ts';
 import { MemoryGroup } from './memory.ts';
 import { Pty } from './pty.ts';
 import { emptyInput, MainProcessGroup, PendingWrites, whenShown, writeEnd } from './stdio.ts';
@@ -561,11 +563,18 @@ export class ContainerInstance {
 			const common = own || name === '' ? undefined : this.commonProgram(name);
 			return own ?? (common && { handles: [], main: (sys) => common.run(this.confinement.confine(sys)) });
 		};
-		const { refusedCode } = this.spec;
-		return findExecutable(
-			{ files: machine.files, cwd, path: env.get('PATH') ?? '', program, standIn, refusedCode },
-			argv
-		);
+		const { image, refusedCode } = this.spec;
+		const path = env.get('PATH') ?? '';
+		const resolve = (command: string): string | undefined => {
+			const name = baseName(command);
+			if (name !== command)
+				return nameAt(image, absolutePath(cwd, command)) ?? (isEntrypointScript(image, name) ? undefined : name);
+			const directories = directoriesOf(image, name);
+			return path.split(':').some((one) => one.startsWith('/') && directories.includes(normalPath(one)))
+				? name
+				: undefined;
+		};
+		return findExecutable({ files: machine.files, cwd, path, program, resolve, standIn, refusedCode }, argv);
 	}
 
 	/** @internal */

@@ -1,5 +1,6 @@
 import type { ProgramEnded } from '../../sim/observer.ts';
 import type { Files } from '../../sim/fs/files.ts';
+import { normalPath } from '../../sim/fs/paths.ts';
 import type { Net } from '../../sim/net/net.ts';
 import type { Datagram } from '../../sim/net/udp.ts';
 import type { Proc, SignalName } from '../../sim/process.ts';
@@ -7,6 +8,7 @@ import type { Rng } from '../../sim/rng.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { Kernel, ListedProcess, MachineApi, NetworkInterface, Program, Socket } from '../../sim/sys.ts';
 import { programOf } from '../images/source.ts';
+import { directoriesOf, nameAt } from './locations.ts';
 import { ListenError } from './program.ts';
 import type { ContainerInstance } from './container-instance.ts';
 
@@ -46,6 +48,15 @@ export class ContainerMachine implements MachineApi {
 		const own = programOf(this.instance.spec.image, name);
 		if (own) return { name, run: (sys) => this.instance.run(own, sys) };
 		return this.instance.commonProgram(name);
+	}
+
+	directoriesOf(name: string): readonly string[] {
+		return directoriesOf(this.instance.spec.image, name);
+	}
+
+	programAt(path: string): Program | undefined {
+		const name = nameAt(this.instance.spec.image, normalPath(path));
+		return name ? this.program(name) : undefined;
 	}
 
 	started(argv: readonly string[], cwd: string): ProgramEnded | undefined {

@@ -20,6 +20,8 @@ export interface Search {
 	path: string;
 	/** Looks up a simulated program. These programs don't exist as files. */
 	program(name: string): Runnable | undefined;
+	/** Returns the name of the simulated program that a command stands for, given PATH and the working directory. */
+	resolve(command: string): string | undefined;
 	/** The fallback for missing commands, in images whose contents we don't know. */
 	standIn: Runnable | undefined;
 	/** runc's exit code when execve fails. */
@@ -78,7 +80,7 @@ function lookUp(search: Search, name: string): Runnable | string | undefined {
 				.split(':')
 				.map((directory) => `${directory || '.'}/${name}`)
 				.find((path) => isExecutable(search, path));
-	return file ?? search.program(baseName(name));
+	return file ?? search.program(search.resolve(name) ?? '');
 }
 
 function isExecutable({ files, cwd }: Search, path: string): boolean {

@@ -52,7 +52,7 @@ const PACKAGE_MANAGERS: Readonly<Record<string, Distribution>> = {
 type Distribution = 'alpine' | 'debian' | 'redhat';
 
 /** Returns an image's distribution, or undefined if it has no package manager, like plain BusyBox. */
-function distributionOf({ userland, layers, isRedHat = false }: ImageSource): Distribution | undefined {
+export function distributionOf({ userland, layers, isRedHat = false }: ImageSource): Distribution | undefined {
 	if (userland === 'none') return undefined;
 	if (userland === 'debian') return isRedHat ? 'redhat' : 'debian';
 	return layers[0]?.createdBy.includes('alpine') ? 'alpine' : undefined;

@@ -3,6 +3,7 @@ import { self, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { OpenFile, shareDescriptors } from '../../shell/process/descriptors.ts';
 import { dialectOf, Interpreter } from '../../shell/interpreter/interpreter.ts';
+import { findImageScript } from '../../shell/interpreter/lookup.ts';
 import { runSession } from '../../shell/shell.ts';
 import { ProgramSys } from '../../shell/process/program-sys.ts';
 import { Tty } from '../../shell/terminal/tty.ts';
@@ -148,6 +149,9 @@ function* start(
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			const dialect = dialectOf(sys.machine, name);
+			// Only bash searches PATH for a script.
+			const script = findImageScript(sys.machine, path, sys.cwd, dialect === 'bash' ? sys.env.get('PATH') : undefined);
+			if (script && error.code === 'ENOENT') return yield* script.run(new ProgramSys(outer, args, sys.env));
 			const why = dialect === 'dash' && error.code === 'ENOENT' ? 'No such file' : error.text;
 			const subject = { bash: path, ash: `can't open '${path}'`, dash: `0: cannot open ${path}` }[dialect];
 			yield* sys.stderr.write(`${sys.argv[0] ?? name}: ${subject}: ${why}\n`);

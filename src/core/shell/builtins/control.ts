@@ -3,6 +3,7 @@ import { FileError } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
+import { findImageScript } from '../interpreter/lookup.ts';
 import { Jump } from '../interpreter/shell-error.ts';
 import type { Builtin } from './table.ts';
 
@@ -82,6 +83,10 @@ export const source: Builtin = function* (shell, args, name) {
 		text = pipe ? yield* readAll(pipe) : shell.machine.files.read(joinPath(shell.cwd, path));
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
+		if (error.code === 'ENOENT' && findImageScript(shell.machine, path, shell.cwd, shell.variables.get('PATH'))) {
+			yield* shell.write(2, `swarmlab does not simulate ${name} ${path}\n`);
+			return 1;
+		}
 		yield* shell.printError(error.code === 'EISDIR' ? `${name}: ${path}: is a directory` : `${path}: ${error.text}`);
 		return 1;
 	}

@@ -19,19 +19,25 @@ export function findCommand(machine: MachineApi, name: string, cwd: string, path
 	if (name.includes('/')) return findAtPath(machine, joinPath(cwd, name));
 	let refused: LookupResult | undefined;
 	let program: Program | undefined;
+	let programPath = `${DEFAULT_PROGRAM_DIRECTORY}/${name}`;
+	const homes = machine.directoriesOf?.(name) ?? PROGRAM_DIRECTORIES;
 	for (const directory of (path ?? '').split(':')) {
-		const hasPrograms = PROGRAM_DIRECTORIES.includes(directory.replace(/(?<=[^/]|^\/)\/+$/, ''));
+		const plain = directory.replace(/(?<=[^/]|^\/)\/+$/, '');
 		// After finding a simulated program, keep searching the standard directories, because an installed file overrides
 		// it.
-		if (program && !hasPrograms) break;
-		if (hasPrograms) program ??= machine.program(name);
+		if (program && !PROGRAM_DIRECTORIES.includes(plain)) break;
+		if (!program && homes.includes(plain)) {
+			program = machine.program(name);
+			// An entrypoint script has to be reported at its real path, because it doesn't run from any other.
+			if (program && machine.programAt && !machine.programAt(programPath)) programPath = joinPath(plain, name);
+		}
 		const file = joinPath(cwd, `${directory || '.'}/${name}`);
 		if (kindOf(machine, file) !== 'file') continue;
 		const found = findAtPath(machine, file);
 		if (found.kind !== 'failure') return { ...found, path: `${directory || '.'}/${name}` };
 		refused = found;
 	}
-	if (program) return { kind: 'program', program, path: `${DEFAULT_PROGRAM_DIRECTORY}/${name}` };
+	if (program) return { kind: 'program', program, path: programPath };
 	return refused ?? { kind: 'failure', code: 127, text: 'command not found' };
 }
 
@@ -45,9 +51,8 @@ function findAtPath(machine: MachineApi, file: string, isInterpreter = false): L
 	// Read as root, because the script's interpreter checks the read permission later.
 	const content = kind === 'file' ? machine.files.as({ uid: 0, gid: 0 }).read(file) : '';
 	if (kind !== 'directory' && content === '') {
-		const program = PROGRAM_DIRECTORIES.includes(file.slice(0, slash))
-			? machine.program(file.slice(slash + 1))
-			: undefined;
+		const isStandard = !machine.programAt && PROGRAM_DIRECTORIES.includes(file.slice(0, slash));
+		const program = isStandard ? machine.program(file.slice(slash + 1)) : machine.programAt?.(file);
 		if (program) return { kind: 'program', program, path: file };
 	}
 	if (kind === undefined) return { kind: 'failure', code: 127, text: 'No such file or directory' };
@@ -65,6 +70,18 @@ function findAtPath(machine: MachineApi, file: string, isInterpreter = false): L
 	if (found.kind !== 'program') return { kind: 'failure', code: 127, text: 'cannot execute: required file not found' };
 	const words = argument === undefined ? [interpreter] : [interpreter, argument];
 	return { kind: 'script', path: file, content, interpreter: { program: found.program, words } };
+}
+
+/** Returns the simulated program behind one of an image's shell scripts, for `sh SCRIPT` and `source SCRIPT`. */
+export function findImageScript(
+	machine: MachineApi,
+	name: string,
+	cwd: string,
+	path: string | undefined
+): Program | undefined {
+	if (!/entrypoint|\.sh$/.test(name)) return undefined;
+	const found = path === undefined ? undefined : findCommand(machine, name, cwd, path);
+	return found?.kind === 'program' ? found.program : machine.programAt?.(joinPath(cwd, name));
 }
 
 function kindOf(machine: MachineApi, path: string): 'file' | 'directory' | undefined {

@@ -34,3 +34,29 @@ test('Redis overwrites a dump that was copied in while it ran, and loads one tha
 	swarm.run('echo text > dump.rdb; docker stop db; docker cp dump.rdb db:/data/; docker start db', 2);
 	expect(swarm.text('docker logs db')).toContain('Wrong signature');
 });
+
+test.each([
+	["nginx sh -c 'exec /docker-entrypoint.sh echo ok'", /^ok\n$/],
+	["nginx sh -c './docker-entrypoint.sh echo ok'", /^ok\n$/],
+	['nginx sh /docker-entrypoint.sh echo ok', /^ok\n$/],
+	["built sh -c '/docker-entrypoint.sh echo ok'", /^ok\n$/],
+	["traefik sh -c '/entrypoint.sh echo ok'", /^ok\n$/],
+	["mysql:8.0 sh -c '/entrypoint.sh echo ok'", /^ok\n$/],
+	['postgres bash docker-entrypoint.sh echo ok', /^ok\n$/],
+	["redis sh -c '$(which docker-entrypoint.sh) echo ok'", /^ok\n$/],
+	["postgres bash -c '. docker-entrypoint.sh'", /does not simulate/],
+	["nginx sh -c 'docker-entrypoint.sh echo ok'", /not found/],
+	['--entrypoint /docker-entrypoint.sh redis', /no such file/],
+	['-e PATH=/opt alpine sleep 1', /"sleep": executable file not found/],
+	['-e PATH=/usr/bin alpine sleep 1', /"sleep": executable file not found/],
+	['-e PATH=/usr/bin debian echo ok', /^ok\n$/],
+	['-e PATH=/opt alpine /bin/echo ok', /^ok\n$/],
+	["-e PATH=/usr/local/bin alpine /bin/sh -c 'sleep 1'", /sleep: not found/],
+	['-e PATH=/usr/bin:/bin redis', /"docker-entrypoint.sh": executable file not found/],
+	['-e PATH=/usr/bin:/bin nginx', /exec: nginx: not found/]
+])('docker run %s finds programs where the real image has them', (rest, output) => {
+	const swarm = smallSwarm();
+	if (rest.startsWith('built')) swarm.run("printf 'FROM nginx\\nRUN touch /a\\n' | docker build -t built -");
+	swarm.run(`docker create ${rest}`);
+	expect(swarm.text(`docker run ${rest}`)).toMatch(output);
+});
