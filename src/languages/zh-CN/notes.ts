@@ -162,6 +162,8 @@ const sentences = {
 		'除了 keep-alive 的设置，Swarmlab 的 httpd 不读取也不检查你的配置，始终在 80 端口上提供 {path} 里的内容。',
 	"Swarmlab doesn't simulate nginx's variable {name}, so it's empty here.":
 		'Swarmlab 不模拟 nginx 的变量 {name}，所以它的值为空。',
+	'Swarmlab starts {image} as if its entrypoint script had run. Your command skips that script, so the real server may fail or ignore its variables.':
+		'Swarmlab 启动 {image} 时，会当作它的入口脚本已经执行过。你的命令跳过了这个脚本，所以真实的服务器程序可能启动失败，也可能不理会环境变量。',
 	"Swarmlab's Redis still takes writes after a snapshot has failed. The real one then refuses them with MISCONF.":
 		'Swarmlab 的 Redis 在快照失败后仍然接受写入。真实的 Redis 会拒绝写入，并报 MISCONF 错误。',
 	"Swarmlab doesn't fill in the Go templates in Traefik's file {path}.":

@@ -148,7 +148,7 @@ export class ContainerInstance {
 	private readonly addresses = new Map<string, Attachment>();
 	private readonly listeners = new Map<
 		number,
-		{ scope: Scope; handler: (connection: Connection) => Process<number> }
+		{ scope: Scope; handler: (connection: Connection) => Process<number>; isLoopbackOnly: boolean }
 	>();
 	private readonly registrations = new Map<string, () => void>();
 	/** Caches each user's view of the container, keyed by UID and group IDs. */
@@ -480,7 +480,7 @@ export class ContainerInstance {
 
 	private register(address: string, wire: 'vxlan' | 'bridge', port: number): void {
 		const listener = this.listeners.get(port);
-		if (!listener) return;
+		if (!listener || listener.isLoopbackOnly) return;
 		const key = `${wire}/${address}:${port}`;
 		const { gateway } = this.addresses.get(address)!;
 		// The machine itself reaches a bridge from the gateway's address.
@@ -500,9 +500,10 @@ export class ContainerInstance {
 		port: number,
 		handler: (connection: Connection) => Process<number>,
 		user: User | undefined,
-		program: string
+		program: string,
+		isLoopbackOnly = false
 	): () => void {
-		const close = this.open(port, handler, user);
+		const close = this.open(port, handler, user, isLoopbackOnly);
 		this.portOwners.set(port, baseName(program));
 		const report = (): number =>
 			this.runtime.sim.trace.emit({
@@ -522,7 +523,12 @@ export class ContainerInstance {
 		};
 	}
 
-	private open(port: number, handler: (connection: Connection) => Process<number>, user: User | undefined): () => void {
+	private open(
+		port: number,
+		handler: (connection: Connection) => Process<number>,
+		user: User | undefined,
+		isLoopbackOnly: boolean
+	): () => void {
 		const { host, net } = this.runtime;
 		const { network } = this;
 		const mayBind = (user?.uid ?? 0) === 0 && !this.spec.lacks('NET_BIND_SERVICE');
@@ -541,7 +547,7 @@ export class ContainerInstance {
 				throw new ListenError('Address already in use');
 			return host.listen(`tcp/${port}`, this.scope, accept);
 		}
-		const listener = { scope: this.scope, handler: accept };
+		const listener = { scope: this.scope, handler: accept, isLoopbackOnly };
 		network.listeners.set(port, listener);
 		this.runtime.sim.observer?.listening(this.spec.id, port);
 		const closeLoopback = host.listen(this.loopback(`tcp/${port}`), this.scope, serve);
@@ -656,8 +662,8 @@ export class ContainerInstance {
 			lacks: this.spec.lacks,
 			containerId: this.spec.id,
 			addresses: () => this.addressList(),
-			listen: (port: number, handler: (connection: Connection) => Process<number>) =>
-				this.listen(port, handler, sys.machine.user, sys.argv[0] ?? ''),
+			listen: (port: number, handler: (connection: Connection) => Process<number>, isLoopbackOnly?: boolean) =>
+				this.listen(port, handler, sys.machine.user, sys.argv[0] ?? '', isLoopbackOnly),
 			signal: waitForSignal,
 			useMemory: (bytes: number) => this.memoryGroup.setUsage(proc, bytes),
 			exec: (argv: readonly string[]) => this.execProgram(sys, argv)

@@ -6,11 +6,12 @@ import { ListenError, type ContainerSys } from './program.ts';
 export function* listen(
 	sys: ContainerSys,
 	ports: readonly number[],
-	handler: (connection: Connection) => Process<number>
+	handler: (connection: Connection) => Process<number>,
+	isLoopbackOnly = false
 ): Process<boolean> {
 	for (const port of ports) {
 		try {
-			sys.listen(port, handler);
+			sys.listen(port, handler, isLoopbackOnly);
 		} catch (error) {
 			if (!(error instanceof ListenError)) throw error;
 			yield* sys.stderr.write(`listen tcp 0.0.0.0:${port}: bind: ${error.text.toLowerCase()}\n`);

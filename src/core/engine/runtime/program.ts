@@ -33,7 +33,7 @@ export interface ContainerSys extends Sys {
 	 * @returns a function that stops listening, but leaves existing connections open
 	 * @throws ListenError
 	 */
-	listen(port: number, handler: (connection: Connection) => Process<number>): () => void;
+	listen(port: number, handler: (connection: Connection) => Process<number>, isLoopbackOnly?: boolean): () => void;
 	/** Waits for a signal that the program handles. */
 	signal(): Process<SignalName>;
 	/** Replaces the current program, like exec(2). Returns 127 if the command isn't found. */

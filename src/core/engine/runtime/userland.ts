@@ -78,6 +78,7 @@ export function hasCommand(
 	if (userland === 'none') return false;
 	// Stand-in images report unsupported commands themselves, through `anyTool`.
 	if (MISSING[userland].has(name)) return !anyTool && 'missing';
+	if (name === 'gosu') return ['postgres', 'mysqld', 'mariadbd', 'mongod'].some((one) => one in programs) && 'missing';
 	// Alpine ships httpd in the separate busybox-extras package.
 	if (name === 'httpd' && distributionOf(image) === 'alpine') return false;
 	if (!ABSENT[userland].has(name)) return 'from the image';

@@ -1,4 +1,5 @@
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { LAUNCHED } from '../common/databases/startup.ts';
 
 /** Minimal init programs, which just run the command in their arguments. */
 const INITS = ['tini', 'dumb-init', 'catatonit'];
@@ -32,7 +33,9 @@ export function launcher(name: string, program: string): ContainerProgram {
 				return yield* sys.exec(['docker', first.replace(/^docker-/, ''), ...argv.slice(1)]);
 			const isArgument =
 				first === '' || first.startsWith('-') || /\.ya?ml$/.test(first) || ACCEPT_SUBCOMMANDS.includes(program);
-			return yield* sys.exec(!isProgram && isArgument ? [program, ...argv] : argv);
+			if (!isProgram && isArgument) argv = [program, ...argv];
+			if (!INITS.includes(name)) sys.memory.set(LAUNCHED, argv[0]);
+			return yield* sys.exec(argv);
 		}
 	};
 }

@@ -4,7 +4,7 @@ import type { ContainerProgram, ContainerSys } from '../../engine/runtime/progra
 import { serveHttp } from '../../formats/http/server.ts';
 import { listen } from '../../engine/runtime/listen.ts';
 import type { ImageFacts, RuntimeFacts } from './facts.ts';
-import { genericStartupError } from '../common/databases/startup.ts';
+import { genericStartupError, noteSkippedEntrypoint, takeLaunch } from '../common/databases/startup.ts';
 import { noteLimitations, infoCommandOf } from './limitations.ts';
 import { unmetRequirement } from './requirements.ts';
 import { placeholderResponse } from './pages.ts';
@@ -73,6 +73,8 @@ export function genericServer(service: MainProgram): ContainerProgram {
 				return running.endsWith ?? 0;
 			}
 			noteLimitations(service, sys);
+			const preparesData = running.volumes && running.entrypoint?.some((word) => word.includes('entrypoint'));
+			if (preparesData && !takeLaunch(sys)) noteSkippedEntrypoint(sys, service.facts.name);
 			const state = { isReady: false };
 			sys.memory.set(SERVER, state);
 			try {

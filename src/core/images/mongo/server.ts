@@ -79,18 +79,20 @@ interface MongoSettings {
 	version: string;
 	/** The root user to create. Ignored if the data directory is already initialised. */
 	root: Cluster['root'];
+	/** True if clients needn't log in, because neither the entrypoint nor the command has added --auth. */
+	isOpen: boolean;
 }
 
 export function startMongo(
 	sys: ContainerSys,
-	{ files, directory, version, root }: MongoSettings
+	{ files, directory, version, root, isOpen }: MongoSettings
 ): OpenDatabase['handler'] {
 	const store = new Store<Cluster>(files, directory);
 	if (!store.exists) {
 		files.write(`${directory}/WiredTiger`, 'WiredTiger\n', 0o600);
 		store.write({ version: compatibleVersions(version).at(-1)!, databases: {}, ...(root && { root }) });
 	}
-	return jsonLineHandler(sys, (request) => handleRequest(request as MongoRequest, store, sys, version));
+	return jsonLineHandler(sys, (request) => handleRequest(request as MongoRequest, store, sys, { version, isOpen }));
 }
 
 /** Returns the stored data's featureCompatibilityVersion, or undefined if there is no data yet. */
@@ -112,7 +114,7 @@ function handleRequest(
 	request: MongoRequest,
 	store: Store<Cluster>,
 	{ machine }: ContainerSys,
-	version: string
+	{ version, isOpen }: Pick<MongoSettings, 'version' | 'isOpen'>
 ): Reply {
 	const cluster = store.read();
 	const { root, databases } = cluster;
@@ -121,7 +123,7 @@ function handleRequest(
 		recordRefusal(machine.sim, 'refused login');
 		return { error: 'Authentication failed.' };
 	}
-	if (root && user === undefined && !NO_AUTH_COMMANDS.includes(command))
+	if (root && !isOpen && user === undefined && !NO_AUTH_COMMANDS.includes(command))
 		return { error: `Command ${command} requires authentication` };
 	const here = Object.hasOwn(databases, database) ? databases[database]! : {};
 	const documents = Object.hasOwn(here, collection) ? here[collection]! : [];

@@ -38,7 +38,7 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	const option = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
 	const directory = option('--dbpath') ?? startup.directory;
 	// Read the secrets as the mongodb user, because the real entrypoint drops root first.
-	const settings = readSettings(sys, filesAsUser(sys.machine.files, 'mongodb'), ROOT);
+	const settings = readSettings(startup, filesAsUser(sys.machine.files, 'mongodb'), ROOT);
 	const [user, password] = ROOT.map((name) => settings.get(name));
 	if ((user === undefined) !== (password === undefined))
 		throw new StartupError([
@@ -47,7 +47,7 @@ function* open(startup: Startup): Process<OpenDatabase> {
 			'       both must be specified for a user to be created',
 			''
 		]);
-	const files = prepareDirectory(sys, directory, 'mongodb');
+	const files = prepareDirectory(startup, directory, 'mongodb');
 	const isKnown = (word: string): boolean =>
 		KNOWN_OPTIONS.test(word) ||
 		(word === '--auth' && user !== undefined) ||
@@ -63,15 +63,26 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	useMegabytes(startup, MEMORY_MB);
 	if (!(yield* tryLock(files, `${directory}/mongod.lock`))) throw inUse(startup, directory);
 	const found = dataVersion(files, directory);
-	if (found === undefined) noteInitScripts(sys);
-	else if (!compatibleVersions(version).includes(found)) throw wrongVersion(startup, found);
+	if (found === undefined && !startup.skipsEntrypoint) noteInitScripts(sys);
+	if (found !== undefined && !compatibleVersions(version).includes(found)) throw wrongVersion(startup, found);
 	yield* sleep(startup.startupMs);
 	const root = user === undefined || password === undefined ? undefined : { user, password };
 	const port = portOf(option('--port'), PORT);
 	const log = (entry: LogEntry): Process<void> => sys.stdout.write(`${logLine(startup, entry)}\n`);
 	return {
 		ports: [port],
-		handler: startMongo(sys, { files, directory, version, root }),
+		// Since 3.6, it's the entrypoint that adds --bind_ip_all. A configuration file may set an address too.
+		isLoopbackOnly:
+			startup.skipsEntrypoint &&
+			!isOlder(version, '3.6') &&
+			!args.some((word) => /^(--bind_ip|--config$|-f$)/.test(word)),
+		handler: startMongo(sys, {
+			files,
+			directory,
+			version,
+			root,
+			isOpen: startup.skipsEntrypoint && !args.includes('--auth')
+		}),
 		ready: () => log(['I', 'NETWORK', 23016, 'listener', 'Waiting for connections', { port, ssl: 'off' }]),
 		stop: () => log(['I', 'CONTROL', 23138, 'SignalHandler', 'Shutting down', { exitCode: 0 }])
 	};

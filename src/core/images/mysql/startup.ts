@@ -13,6 +13,7 @@ import {
 	type OpenDatabase,
 	type Startup
 } from '../common/databases/startup.ts';
+import { filesAsUser } from '../common/service-account.ts';
 import { SOCKET_PORT } from '../common/databases/wire.ts';
 import { readServerOptions } from './options.ts';
 import { startMysql, type InitialAccounts } from './server.ts';
@@ -79,7 +80,9 @@ class MysqlStartup {
 		const options = readServerOptions(sys);
 		const setting = this.readSettings();
 		const directory = options.get('datadir') || startup.directory;
-		const files = prepareDirectory(sys, directory, 'mysql');
+		const files = startup.skipsEntrypoint
+			? this.startDirectly(options, directory)
+			: prepareDirectory(startup, directory, 'mysql');
 		this.noteIgnoredSettings(options);
 		const isNew = !files.exists(`${directory}/ibdata1`);
 		const accounts = isNew ? yield* this.initialAccounts(setting) : undefined;
@@ -115,7 +118,33 @@ class MysqlStartup {
 	}
 
 	secondServerError(): StartupError {
-		if (this.startup.sys.machine.files.user.uid !== 0) return this.abortError([this.lockedLine()]);
+		return this.startup.sys.machine.files.user.uid === 0 ? this.rootError() : this.abortError([this.lockedLine()]);
+	}
+
+	/**
+	 * Makes the checks that the server only fails without its entrypoint.
+	 * @returns the file system, accessed as the server's user
+	 */
+	private startDirectly(options: ReadonlyMap<string, string>, directory: string): Files {
+		const { sys, version, isDebian } = this.startup;
+		const id = versionId(version);
+		// The images that are based on Oracle Linux have `user=mysql` in /etc/my.cnf.
+		const isOracle = !this.isMaria && !isDebian && id >= (id < 80000 ? 50739 : 80030);
+		const user = options.get('user') ?? options.get('u') ?? (isOracle ? 'mysql' : undefined);
+		const { files } = sys.machine;
+		if (user === undefined && files.user.uid === 0) throw this.rootError();
+		if (files.exists(`${directory}/ibdata1`)) return filesAsUser(files, user ?? 'mysql');
+		if (this.isMaria || id < 80000)
+			throw genericStartupError(
+				`${this.name} finds no database in ${directory}, because its entrypoint hasn't created one.`
+			);
+		throw this.abortError([
+			this.error('011011', 'Failed to find valid data directory.'),
+			this.error('010020', 'Data Dictionary initialization failed.')
+		]);
+	}
+
+	private rootError(): StartupError {
 		return this.isMaria
 			? this.abortError(['mariadbd: Please consult the MariaDB Documentation to find out how to run mariadbd as root!'])
 			: this.abortError([
@@ -131,7 +160,7 @@ class MysqlStartup {
 		const { sys } = this.startup;
 		const prefixes = this.isMaria ? ['MARIADB_', 'MYSQL_'] : ['MYSQL_'];
 		const settings = readSettings(
-			sys,
+			this.startup,
 			sys.machine.files,
 			prefixes.flatMap((prefix) => WITH_FILE_FORM.map((name) => prefix + name)),
 			{

@@ -23,6 +23,13 @@ const SETTINGS = ['POSTGRES_PASSWORD', 'POSTGRES_USER', 'POSTGRES_DB'];
 const BITNAMI = ['POSTGRESQL_PASSWORD', 'POSTGRESQL_USERNAME', 'POSTGRESQL_DATABASE'];
 const KNOWN_BITNAMI = /^POSTGRES(QL)?_(PASSWORD|USER|USERNAME|DB|DATABASE)(_FILE)?$/;
 
+const NOT_AS_ROOT = [
+	'"root" execution of the PostgreSQL server is not permitted.',
+	'The server must be started under an unprivileged user ID to prevent',
+	'possible system security compromise.  See the documentation for',
+	'more information on how to properly start the server.'
+];
+
 /** The PostgreSQL server. Source: PostgreSQL 15, and docker-entrypoint.sh in docker-library/postgres. */
 export const postgresServer: DatabaseServer = {
 	versionLine: ({ version }) => `postgres (PostgreSQL) ${version}`,
@@ -30,21 +37,17 @@ export const postgresServer: DatabaseServer = {
 	alreadyRunningError: (startup) =>
 		new StartupError(
 			startup.sys.machine.files.user.uid === 0
-				? [
-						'"root" execution of the PostgreSQL server is not permitted.',
-						'The server must be started under an unprivileged user ID to prevent',
-						'possible system security compromise.  See the documentation for',
-						'more information on how to properly start the server.'
-					]
+				? NOT_AS_ROOT
 				: [logLine(startup, 'FATAL', 'lock file "postmaster.pid" already exists')]
 		)
 };
 
 function* open(startup: Startup): Process<OpenDatabase> {
 	const { sys, version, isOfficial } = startup;
-	const settings = readSettings(sys, sys.machine.files, isOfficial ? SETTINGS : [...SETTINGS, ...BITNAMI]);
+	const settings = readSettings(startup, sys.machine.files, isOfficial ? SETTINGS : [...SETTINGS, ...BITNAMI]);
 	const directory = directoryOf(startup);
-	const files = prepareDirectory(sys, directory, 'postgres');
+	const files = prepareDirectory(startup, directory, 'postgres');
+	if (startup.skipsEntrypoint) checkDirectStart(files, directory);
 	const port = readOptions(startup);
 	const password = settings.get('POSTGRES_PASSWORD') ?? settings.get('POSTGRESQL_PASSWORD');
 	const isOpen = isOfficial && password === undefined && !needsPassword(version);
@@ -57,9 +60,10 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	}
 	if (isNew) initdb(startup, files, directory);
 	else {
-		yield* sys.stdout.write(
-			'\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n'
-		);
+		if (!startup.skipsEntrypoint)
+			yield* sys.stdout.write(
+				'\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n'
+			);
 		checkData(startup, files, directory);
 	}
 	useMegabytes(startup, MEMORY_MB);
@@ -177,6 +181,24 @@ function rejectOldDataDirectories({ version }: Startup, files: Files, directory:
 		'       subdirectory, allowing usage of "pg_upgrade --link" without mount point',
 		'       boundary issues.'
 	]);
+}
+
+/** Makes the checks that the server only fails if no entrypoint has changed the user and run initdb. */
+function checkDirectStart(files: Files, directory: string): void {
+	if (files.user.uid === 0) throw new StartupError(NOT_AS_ROOT);
+	if (!files.isDirectory(directory))
+		throw new StartupError(
+			[
+				`postgres: could not access directory "${directory}": No such file or directory`,
+				'Run initdb or pg_basebackup to initialize a PostgreSQL data directory.'
+			],
+			2
+		);
+	const what = `postgres: could not access the server configuration file "${directory}/postgresql.conf"`;
+	orStartupError(
+		() => files.stat(`${directory}/PG_VERSION`),
+		({ text }) => new StartupError([`${what}: ${text}`], 2)
+	);
 }
 
 function initdb({ version, isOfficial }: Startup, files: Files, directory: string): void {

@@ -60,3 +60,44 @@ test.each([
 	swarm.run(`docker create ${rest}`);
 	expect(swarm.text(`docker run ${rest}`)).toMatch(output);
 });
+
+test.each([
+	["postgres:17 sh -c 'exec postgres'", 1, '"root" execution'],
+	['-u postgres --entrypoint postgres postgres:17', 2, 'could not access the server configuration file'],
+	['--entrypoint mariadbd mariadb:11', 1, 'as root'],
+	['--entrypoint mariadbd mariadb:11 --user=mysql', 1, 'finds no database'],
+	['mysql:8.4 /usr/sbin/mysqld', 1, 'Failed to find valid data directory']
+])('docker run %s fails without its entrypoint', (rest, code, text) => {
+	const passwords = '-e POSTGRES_PASSWORD=a -e MYSQL_ROOT_PASSWORD=a';
+	expect(smallSwarm().run(`docker run ${passwords} ${rest}`)).toMatchObject({
+		code,
+		stderr: expect.stringContaining(text)
+	});
+});
+
+test.each([
+	['postgres:17', 'postgres', '/var/lib/postgresql/data', '-u postgres'],
+	['mysql:8.4', 'mysqld', '/var/lib/mysql', '']
+])('%s opens the data that a wrapper of its entrypoint has created', (image, server, directory, user) => {
+	const swarm = smallSwarm();
+	const wrapper = `POSTGRES_PASSWORD=a MYSQL_ROOT_PASSWORD=a docker-entrypoint.sh ${server}`;
+	swarm.run(`docker run -d --name one -v data:${directory} ${image} sh -c '${wrapper}'`, 30);
+	swarm.run(
+		`docker rm -f one; docker run -d --name two -v data:${directory} ${user} --entrypoint ${server} ${image}`,
+		30
+	);
+	expect(swarm.text('docker logs two')).toMatch(/ready (to accept|for) connections/);
+});
+
+test('without its entrypoint, MongoDB only listens on localhost, and a generic server gets a note', () => {
+	const swarm = smallSwarm();
+	swarm.run('docker network create back');
+	swarm.run('docker run -d --name db --network back -e MONGO_INITDB_ROOT_USERNAME=a --entrypoint mongod mongo:7', 10);
+	const ping = `--quiet --eval 'db.runCommand({ping: 1})'`;
+	expect(swarm.run(`docker exec db mongosh ${ping}`).code).toBe(0);
+	expect(swarm.text(`docker run --network back mongo:7 mongosh --host db ${ping}`)).toContain('ECONNREFUSED');
+	swarm.run('docker run -d cassandra; docker run -d couchdb', 5);
+	expect(swarm.notes()).not.toContain('entrypoint script');
+	swarm.run('docker run -d --entrypoint cassandra cassandra -f', 5);
+	expect(swarm.notes()).toContain('starts cassandra as if its entrypoint script had run');
+});

@@ -3,7 +3,14 @@ import { Signal, type Process } from '../../../sim/process.ts';
 import type { ContainerSys } from '../../../engine/runtime/program.ts';
 import type { MainProgram } from '../../catalog/server.ts';
 import { listen } from '../../../engine/runtime/listen.ts';
-import { StartupError, genericStartupError, type DatabaseServer, type Startup } from './startup.ts';
+import {
+	StartupError,
+	genericStartupError,
+	noteSkippedEntrypoint,
+	takeLaunch,
+	type DatabaseServer,
+	type Startup
+} from './startup.ts';
 import { versionNumber } from './image.ts';
 
 /** Key that is set in the container's `memory` map while the database server is running. */
@@ -16,13 +23,19 @@ const ONE_OFF_OPTIONS =
 /** Runs a database server. Handles the options, startup errors and signals that are common to all databases. */
 export function* runServer(sys: ContainerSys, service: MainProgram, server: DatabaseServer): Process<number> {
 	const { name, facts, running, tag, version } = service;
+	// The entrypoints only recognise the server by its bare name.
+	const isLaunched = takeLaunch(sys) && !sys.argv[0]!.includes('/');
+	// Other vendors' images have other users and configuration files, which we don't know.
+	const isKnown = (facts.needs ?? []).length > 0 && (facts.like ?? 'postgres') === 'postgres';
 	const startup: Startup = {
 		sys,
 		version: versionNumber(service),
 		isAlpine: /alpine/.test(`${tag} ${version}`),
 		directory: running.volumes?.[0] ?? '/data',
 		startupMs: (running.startsSeconds ?? 1) * 1000,
-		isOfficial: (facts.needs ?? []).length > 0
+		isOfficial: (facts.needs ?? []).length > 0,
+		isDebian: /debian/.test(`${tag} ${version}`),
+		skipsEntrypoint: isKnown && !isLaunched
 	};
 	const args = sys.argv.slice(1);
 	if (args.some((word) => VERSION.test(word))) {
@@ -33,6 +46,7 @@ export function* runServer(sys: ContainerSys, service: MainProgram, server: Data
 		const job = args.find((word) => ONE_OFF_OPTIONS.test(word));
 		if (job !== undefined) throw new StartupError([`swarmlab does not simulate ${name} ${job}`]);
 		if (sys.memory.has(RUNNING)) throw server.alreadyRunningError(startup);
+		if (!isKnown && !isLaunched) noteSkippedEntrypoint(sys, facts.name);
 		return yield* run(server, startup);
 	} catch (error) {
 		// The server was stopped by a signal during startup.
@@ -50,7 +64,7 @@ function* run(server: DatabaseServer, startup: Startup): Process<number> {
 	sys.memory.set(RUNNING, true);
 	try {
 		const database = yield* server.open(startup);
-		if (!(yield* listen(sys, database.ports, database.handler))) return 1;
+		if (!(yield* listen(sys, database.ports, database.handler, database.isLoopbackOnly))) return 1;
 		yield* database.ready();
 		let signal = yield* sys.signal();
 		while (signal === 'SIGHUP') signal = yield* sys.signal();

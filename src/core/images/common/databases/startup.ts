@@ -18,6 +18,10 @@ export interface Startup {
 	startupMs: number;
 	/** True if the official image's entrypoint checks apply. Other vendors' entrypoint checks aren't simulated. */
 	isOfficial: boolean;
+	/** True if the tag asks for the Debian variant of an image that is otherwise based on Oracle Linux. */
+	isDebian: boolean;
+	/** True if the server was started directly, so nothing has changed its user, read its variables or created its data. */
+	skipsEntrypoint: boolean;
 }
 
 /** A database server, including the behaviour of its image's entrypoint script. */
@@ -35,11 +39,29 @@ export interface DatabaseServer {
 
 export interface OpenDatabase {
 	ports: readonly number[];
+	isLoopbackOnly?: boolean;
 	handler: (connection: Connection) => Process<number>;
 	/** Logs that the server is listening. */
 	ready(): Process<void>;
 	/** Logs that the server is shutting down. */
 	stop(signal: SignalName): Process<void>;
+}
+
+/** Key in the container's `memory` map for the command that the entrypoint script is starting. */
+export const LAUNCHED = 'launched';
+
+/**
+ * Returns true, once, if the entrypoint script has started the calling server itself. The scripts prepare nothing for
+ * other commands, such as a shell that starts the server later.
+ */
+export function takeLaunch({ memory, argv }: ContainerSys): boolean {
+	return memory.get(LAUNCHED) === argv[0] && memory.delete(LAUNCHED);
+}
+
+export function noteSkippedEntrypoint({ machine }: ContainerSys, image: string): void {
+	machine.sim.notes.show(
+		`Swarmlab starts ${image} as if its entrypoint script had run. Your command skips that script, so the real server may fail or ignore its variables.`
+	);
 }
 
 /** Thrown when a server fails to start. The message is printed to stderr, and `code` is the exit code. */
@@ -75,13 +97,13 @@ export function orStartupError<Result>(operation: () => Result, toError: (error:
  * @throws StartupError
  */
 export function readSettings(
-	{ env, cwd }: ContainerSys,
+	{ sys: { env, cwd }, skipsEntrypoint }: Startup,
 	files: Files,
 	names: readonly string[],
 	{ line = 21, both = (name: string) => `error: both ${name} and ${name}_FILE are set (but are exclusive)` } = {}
 ): Map<string, string> {
 	const settings = new Map<string, string>();
-	for (const name of names) {
+	for (const name of skipsEntrypoint ? [] : names) {
 		const path = env.get(`${name}_FILE`);
 		if (path && env.get(name)) throw new StartupError([both(name)]);
 		const value = path
@@ -96,11 +118,13 @@ export function readSettings(
 }
 
 /**
- * Creates the data directory and makes `account` its owner.
+ * Creates the data directory and makes `account` its owner, unless the entrypoint is skipped.
  * @returns the file system, accessed as the server's user
  * @throws StartupError
  */
-export function prepareDirectory({ machine: { files } }: ContainerSys, directory: string, account: string): Files {
+export function prepareDirectory({ sys, skipsEntrypoint }: Startup, directory: string, account: string): Files {
+	const { files } = sys.machine;
+	if (skipsEntrypoint) return files;
 	const own = filesAsUser(files, account);
 	if (!files.isDirectory(directory))
 		orStartupError(
