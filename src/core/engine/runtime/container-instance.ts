@@ -2,6 +2,7 @@ import { JsonOmitted } from '../../sim/json-omitted.ts';
 import { appendOutput } from '../../sim/observer.ts';
 import { Budget } from '../../sim/limits/budget.ts';
 import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath, normalPath } from '../../sim/fs/paths.ts';
 import { LIMITS } from '../../sim/limits/limits.ts';
 import { withAddress } from '../../sim/net/localhost.ts';
 import type { Connection } from '../../sim/net/connection.ts';
@@ -26,6 +27,7 @@ import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { macOf } from '../networks/interfaces.ts';
 import { ListenError, type ContainerSys } from './program.ts';
 import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';
+import { directoriesOf, isEntrypointScript, nameAt } from './locations.ts';
 import { MemoryGroup } from './memory.ts';
 import { Pty } from './pty.ts';
 import { emptyInput, MainProcessGroup, PendingWrites, whenShown, writeEnd } from './stdio.ts';
@@ -146,7 +148,7 @@ export class ContainerInstance {
 	private readonly addresses = new Map<string, Attachment>();
 	private readonly listeners = new Map<
 		number,
-		{ scope: Scope; handler: (connection: Connection) => Process<number> }
+		{ scope: Scope; handler: (connection: Connection) => Process<number>; isLoopbackOnly: boolean }
 	>();
 	private readonly registrations = new Map<string, () => void>();
 	/** Caches each user's view of the container, keyed by UID and group IDs. */
@@ -478,7 +480,7 @@ export class ContainerInstance {
 
 	private register(address: string, wire: 'vxlan' | 'bridge', port: number): void {
 		const listener = this.listeners.get(port);
-		if (!listener) return;
+		if (!listener || listener.isLoopbackOnly) return;
 		const key = `${wire}/${address}:${port}`;
 		const { gateway } = this.addresses.get(address)!;
 		// The machine itself reaches a bridge from the gateway's address.
@@ -498,9 +500,10 @@ export class ContainerInstance {
 		port: number,
 		handler: (connection: Connection) => Process<number>,
 		user: User | undefined,
-		program: string
+		program: string,
+		isLoopbackOnly = false
 	): () => void {
-		const close = this.open(port, handler, user);
+		const close = this.open(port, handler, user, isLoopbackOnly);
 		this.portOwners.set(port, baseName(program));
 		const report = (): number =>
 			this.runtime.sim.trace.emit({
@@ -520,7 +523,12 @@ export class ContainerInstance {
 		};
 	}
 
-	private open(port: number, handler: (connection: Connection) => Process<number>, user: User | undefined): () => void {
+	private open(
+		port: number,
+		handler: (connection: Connection) => Process<number>,
+		user: User | undefined,
+		isLoopbackOnly: boolean
+	): () => void {
 		const { host, net } = this.runtime;
 		const { network } = this;
 		const mayBind = (user?.uid ?? 0) === 0 && !this.spec.lacks('NET_BIND_SERVICE');
@@ -539,7 +547,7 @@ export class ContainerInstance {
 				throw new ListenError('Address already in use');
 			return host.listen(`tcp/${port}`, this.scope, accept);
 		}
-		const listener = { scope: this.scope, handler: accept };
+		const listener = { scope: this.scope, handler: accept, isLoopbackOnly };
 		network.listeners.set(port, listener);
 		this.runtime.sim.observer?.listening(this.spec.id, port);
 		const closeLoopback = host.listen(this.loopback(`tcp/${port}`), this.scope, serve);
@@ -561,11 +569,18 @@ export class ContainerInstance {
 			const common = own || name === '' ? undefined : this.commonProgram(name);
 			return own ?? (common && { handles: [], main: (sys) => common.run(this.confinement.confine(sys)) });
 		};
-		const { refusedCode } = this.spec;
-		return findExecutable(
-			{ files: machine.files, cwd, path: env.get('PATH') ?? '', program, standIn, refusedCode },
-			argv
-		);
+		const { image, refusedCode } = this.spec;
+		const path = env.get('PATH') ?? '';
+		const resolve = (command: string): string | undefined => {
+			const name = baseName(command);
+			if (name !== command)
+				return nameAt(image, absolutePath(cwd, command)) ?? (isEntrypointScript(image, name) ? undefined : name);
+			const directories = directoriesOf(image, name);
+			return path.split(':').some((one) => one.startsWith('/') && directories.includes(normalPath(one)))
+				? name
+				: undefined;
+		};
+		return findExecutable({ files: machine.files, cwd, path, program, resolve, standIn, refusedCode }, argv);
 	}
 
 	/** @internal */
@@ -647,8 +662,8 @@ export class ContainerInstance {
 			lacks: this.spec.lacks,
 			containerId: this.spec.id,
 			addresses: () => this.addressList(),
-			listen: (port: number, handler: (connection: Connection) => Process<number>) =>
-				this.listen(port, handler, sys.machine.user, sys.argv[0] ?? ''),
+			listen: (port: number, handler: (connection: Connection) => Process<number>, isLoopbackOnly?: boolean) =>
+				this.listen(port, handler, sys.machine.user, sys.argv[0] ?? '', isLoopbackOnly),
 			signal: waitForSignal,
 			useMemory: (bytes: number) => this.memoryGroup.setUsage(proc, bytes),
 			exec: (argv: readonly string[]) => this.execProgram(sys, argv)

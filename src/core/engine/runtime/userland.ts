@@ -21,7 +21,7 @@ const MISSING_IN_BOTH = `chpasswd chroot cksum comm dmesg expand factor fallocat
 const MISSING = {
 	busybox:
 		names(`${MISSING_IN_BOTH} arp arping bc brctl bunzip2 bzip2 cal crond crontab dc delgroup deluser fuser ifconfig iostat ipcalc
-		killall lsof mkpasswd pgrep pstree route strings sysctl traceroute tree unix2dos unzip usleep whois`),
+		killall lsof mkpasswd pgrep pstree route strings sysctl time traceroute tree unix2dos unzip usleep whois`),
 	debian:
 		names(`${MISSING_IN_BOTH} apt-cache apt-mark b2sum base32 csplit dpkg findmnt fmt iconv join ldconfig ldd locale lsblk lscpu
 		numfmt perl runuser script userdel usermod`)
@@ -52,7 +52,7 @@ const PACKAGE_MANAGERS: Readonly<Record<string, Distribution>> = {
 type Distribution = 'alpine' | 'debian' | 'redhat';
 
 /** Returns an image's distribution, or undefined if it has no package manager, like plain BusyBox. */
-function distributionOf({ userland, layers, isRedHat = false }: ImageSource): Distribution | undefined {
+export function distributionOf({ userland, layers, isRedHat = false }: ImageSource): Distribution | undefined {
 	if (userland === 'none') return undefined;
 	if (userland === 'debian') return isRedHat ? 'redhat' : 'debian';
 	return layers[0]?.createdBy.includes('alpine') ? 'alpine' : undefined;
@@ -78,6 +78,7 @@ export function hasCommand(
 	if (userland === 'none') return false;
 	// Stand-in images report unsupported commands themselves, through `anyTool`.
 	if (MISSING[userland].has(name)) return !anyTool && 'missing';
+	if (name === 'gosu') return ['postgres', 'mysqld', 'mariadbd', 'mongod'].some((one) => one in programs) && 'missing';
 	// Alpine ships httpd in the separate busybox-extras package.
 	if (name === 'httpd' && distributionOf(image) === 'alpine') return false;
 	if (!ABSENT[userland].has(name)) return 'from the image';
