@@ -29,7 +29,7 @@ export function standIn(service: Service, port: number, written: YamlMap): Scrip
 	if (service.config.environment?.has('PATH')) {
 		const given = written['environment'];
 		if (Array.isArray(given))
-			written['environment'] = [...given.filter((one) => !String(one).startsWith('PATH=')), PATH];
+			written['environment'] = [...given.filter((one) => typeof one !== 'string' || !one.startsWith('PATH=')), PATH];
 		else mapAt(written, 'environment')['PATH'] = PATH.slice('PATH='.length);
 	}
 	const { healthcheck: own } = service.config;
