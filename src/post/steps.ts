@@ -117,7 +117,7 @@ function stepsIn(code: string, block: SourceBlock, shell: CommandStep | undefine
 
 /** Returns true for a prompt such as `root@web:/#`. A container's shell has another host name, and doesn't begin in `~`. */
 const isContainerPrompt = ({ prompt, node }: PromptedLine, opener: CommandStep): boolean =>
-	node !== opener.node && /@.*[: ]\/\S*#$/.test(prompt);
+	node !== opener.node && /^[^@]*@[^: ]*[: ]\/\S*#$/.test(prompt);
 
 /**
  * Returns a block's commands, with those that belong in an open shell typed into it. The shell is opened again, because
