@@ -114,6 +114,32 @@ it("a case that never comes doesn't trap the teacher", async () => {
 	await clickUntil(page, 'li.right');
 });
 
+it('the clicker waits for a figure that is being prepared, but not for ever', async () => {
+	const teacher = await site.open('#/class/plan=90-minutes', { viewport: { width: 1280, height: 720 } });
+	const { promise: released, resolve: release } = Promise.withResolvers<void>();
+	await teacher.context().route('**/figure-worker-*.js', (route) => released.then(() => route.continue()));
+	await teacher.clock.install();
+	const opening = teacher.waitForEvent('popup');
+	await teacher.getByRole('link', { name: /^wrk2 drops out/ }).click();
+	const page = await opening;
+	const figure = page.locator('.figure');
+	await figure.getByText(projector.coming).waitFor();
+	const address = page.url();
+	for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
+	await figure.getByText(projector.coming).waitFor();
+	await site.picture(page, 'ready-plans/figure-coming');
+	expect(page.url()).toBe(address);
+
+	await page.clock.fastForward(CASE_WAIT_MS);
+	await figure.getByText(projector.overdue).waitFor();
+	await page.keyboard.press('PageDown');
+	await expect.poll(() => new URL(page.url()).hash).not.toContain(/slide=[^&]+/.exec(address)![0]);
+	release();
+	await page.keyboard.press('PageUp');
+	await page.waitForSelector('[data-state=waiting]');
+	expect(await figure.textContent()).not.toContain(projector.coming);
+});
+
 it("in large type, the terminal has 20 px, and a clicker turns the lesson's steps from there", async () => {
 	const page = await site.open('?deck#/lesson/first-swarm', { viewport: { width: 1280, height: 900 } });
 	await page.locator('#terminal .xterm-screen').click();

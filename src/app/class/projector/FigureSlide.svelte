@@ -11,6 +11,7 @@
 	import Stage from '../../course/figure/Stage.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
+	import { CASE_WAIT_MS } from './poll-clicks.ts';
 	import { useProjection } from './projection.svelte.ts';
 	import type { SlideOf } from './slides.ts';
 
@@ -22,6 +23,18 @@
 	let player = $state.raw<Player>();
 	let isMissing = $state(false);
 	let isRevealed = $derived(show.click > 0);
+	let isPreparing = $derived(!isMissing && player?.state !== 'failed' && (!words || !player?.run || player.isStarting));
+	let isOverdue = $state(false);
+	let hasWaited = $state(false);
+
+	$effect(() => {
+		if (!isPreparing) return;
+		const timer = setTimeout(() => (isOverdue = true), CASE_WAIT_MS);
+		return () => {
+			clearTimeout(timer);
+			isOverdue = hasWaited = false;
+		};
+	});
 
 	onMount(() => {
 		const { setting } = slide;
@@ -33,13 +46,19 @@
 			},
 			() => (isMissing = true)
 		);
-		return show.intercept((by) => by > 0 && isRevealed && player !== undefined && playOn(player));
+		return show.intercept((by) => {
+			if (by < 0) return false;
+			if (!isPreparing) return isRevealed && player !== undefined && playOn(player);
+			if (isOverdue) show.turn(1);
+			else hasWaited = true;
+			return true;
+		});
 	});
 
 	/** Takes a playing figure to its result, or presses its next button. Returns false if there's nothing left to see. */
 	function playOn(own: Player): boolean {
 		const button = own.figure.controls.find(({ kind, name }) => kind === 'button' && !own.presses.includes(name));
-		if ((own.state === 'playing' || own.state === 'paused') && !own.isStarting) own.proceed();
+		if (own.state === 'playing' || own.state === 'paused') own.proceed();
 		else if (own.state === 'ended' && button) {
 			own.press(button.name);
 			if (prefersReducedMotion.current) own.proceed();
@@ -66,12 +85,19 @@
 	});
 </script>
 
+{#snippet notice()}
+	<!-- A picture that's about to be replaced stays in view, unless the teacher has clicked in vain. -->
+	{#if isPreparing && (!words || !player?.run || hasWaited || isOverdue)}
+		<p class="coming" role="status">{isOverdue ? t.overdue : t.coming}</p>
+	{/if}
+{/snippet}
+
 <div class="figure" data-state={!player || player.isStarting ? 'starting' : player.state}>
 	<h1><Coded text={slide.figure.ask ?? t.whatHappens} /></h1>
 	{#if player && words}
 		<div class="controls"><Controls {player} {words} /></div>
 		<div class="commands"><Commands {player} {words} /></div>
-		<div class="picture"><Stage {player} still={undefined} fills /></div>
+		<div class="picture"><Stage {player} still={undefined} fills />{@render notice()}</div>
 		<p>
 			<strong role="status">
 				{#if player.state === 'ended'}<Coded text={player.result?.result || slide.figure.caption} />
@@ -86,6 +112,8 @@
 		</p>
 	{:else if isMissing}
 		<p role="alert">{t.notLoaded}</p>
+	{:else}
+		<div class="picture">{@render notice()}</div>
 	{/if}
 </div>
 
@@ -132,8 +160,17 @@
 	}
 
 	.picture {
+		position: relative;
 		display: grid;
 		flex: 1;
 		min-height: 0;
+	}
+
+	.coming {
+		position: absolute;
+		inset: 0;
+		align-content: center;
+		background: var(--paper);
+		text-align: center;
 	}
 </style>

@@ -1,6 +1,6 @@
 import { POLL } from './address.ts';
 
-/** How long the clicker waits for a case that's still being made, in real ms. After that, a click goes on without it. */
+/** How long the clicker waits for a case or a figure that's still being made, in real ms. After that, a click goes on without it. */
 export const CASE_WAIT_MS = 30_000;
 /** The time in which a new poll reaches every learner's page, in real ms. */
 const ARRIVAL_MS = 3500;
