@@ -263,7 +263,7 @@ it("runs a series' first page for a reader who arrives at the second", async () 
 	expect(await status(0)).toBe('Ran on alpha');
 });
 
-it("keeps the page's last block above the sheet, and offers earlier blocks only once", async () => {
+it("keeps the page's last block above the sheet, and offers skipped blocks again", async () => {
 	await open('inline', 390);
 	await page.click('summary');
 	await page.evaluate(() => document.querySelectorAll('details ~ *').forEach((element) => element.remove()));
@@ -275,6 +275,8 @@ it("keeps the page's last block above the sheet, and offers earlier blocks only 
 		.toBeGreaterThan(0);
 	expect((await boxOf(page.locator('details pre'))).top).toBeGreaterThan(50);
 	await button(1).click();
+	await page.getByRole('button', { name: 'Run those first' }).waitFor();
+	await page.getByRole('button', { name: 'Only this one' }).click();
 	await expect.poll(() => status(1)).toBe('Failed on alpha');
 	expect(await status(0)).toBe('');
 	expect(await output('cat /tmp/setup')).toBe('once\n');

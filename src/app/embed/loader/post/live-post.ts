@@ -273,10 +273,9 @@ export class LivePost implements BarOwner, DockOwner {
 		const isStep = ({ element }: ButtonBar): boolean => isShown(element.closest('details:not([open])') ?? element);
 		const earlier = bars.slice(0, bars.indexOf(bar)).filter((other) => !hasRun(other) && isStep(other));
 		const count = earlier.length;
-		if (count === 0 || hasRun(bar) || bar.progress || this.#work.page.skipsEarlier) return this.#play([], bar);
+		if (count === 0 || hasRun(bar) || bar.progress) return this.#play([], bar);
 		bar.offer({ lines: [texts.offer(count)], answers: [texts.runEarlier(count), texts.onlyThis] }, (answer) => {
 			if (answer === undefined) return;
-			this.#work.page.skipsEarlier = answer !== 0;
 			this.#play(answer === 0 ? earlier.filter((other) => !hasRun(other)) : [], bar);
 		});
 	}

@@ -16,8 +16,6 @@ interface PageWork {
 	runs: Record<string, Run>;
 	/** The keys of the hidden set-up that has run. */
 	setUp: string[];
-	/** True once the reader has answered "Only this one". */
-	skipsEarlier: boolean;
 }
 
 interface SavedWork {
@@ -30,7 +28,7 @@ interface SavedWork {
 	lab: unknown;
 }
 
-const newPage = (inherited: number): PageWork => ({ inherited, runs: {}, setUp: [], skipsEarlier: false });
+const newPage = (inherited: number): PageWork => ({ inherited, runs: {}, setUp: [] });
 
 /** A reader's work on a post, or on the series that it belongs to. */
 export class PostWork {
