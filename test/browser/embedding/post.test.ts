@@ -34,6 +34,7 @@ const POSTS = {
 			.map((line) => code(`root@${line}`))
 			.join('<p>Then:</p>'),
 	tag: SCRIPT + TAG + BLOCKS,
+	close: SCRIPT + TAG + code('docker swarm init') + code('docker node ls') + code('docker info') + '<div>Done.</div>',
 	mesh: SCRIPT + TAG + code('root@alpha:~# docker service create --name web -p 80:80 nginx'),
 	puzzle:
 		SCRIPT +
@@ -139,6 +140,24 @@ it.each([1440, 390])(
 		expect(complaints).toEqual([]);
 	}
 );
+
+it.each([
+	['tag', 5],
+	['close', 3]
+] as const)('keeps the buttons off the edges of code blocks before the lab starts (%s)', async (post, count) => {
+	await open(post, 700);
+	await expect.poll(() => bars().count()).toBe(count);
+	const boxes = (selector: string): Promise<DOMRect[]> =>
+		page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON() as DOMRect));
+	const overlaps = async (): Promise<DOMRect[]> => {
+		const blocks = await boxes('pre:visible');
+		return (await boxes('.run:visible')).filter(({ top, bottom }) =>
+			blocks.some((block) => Math.min(bottom, block.bottom) - Math.max(top, block.top) > 1)
+		);
+	};
+	await expect.poll(overlaps).toEqual([]);
+	expect(await bars().evaluateAll(collisions)).toEqual([]);
+});
 
 it('runs a post on one cluster beside the text, for a reader who starts in the middle with the keyboard', async () => {
 	// Redirect the frame's URL to one without its query string, as `docusaurus serve` does.

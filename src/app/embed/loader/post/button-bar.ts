@@ -222,6 +222,7 @@ export class ButtonBar {
 			if (!gap) return;
 			Object.assign(find('.row').style, cover(gap.row));
 			find('.row').classList.toggle('tight', gap.isTight);
+			find('.row').classList.toggle('low', gap.isLow);
 			Object.assign(find('.outline').style, cover(gap.block), { borderRadius: gap.radius });
 			this.#offer.place();
 			if (document.activeElement === document.body) this.#focused?.focus({ preventScroll: true });

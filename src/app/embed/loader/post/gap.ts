@@ -5,6 +5,8 @@ const HEIGHT = { most: 28, comfortable: 22, least: 16 };
 /** Blank pixels at the top of a line box, above the glyphs. */
 const ABOVE_LETTERS = 4;
 const INDENT = 10;
+/** Selects the elements that a bar mustn't cover, besides text. */
+const CONTENT = 'img,svg,video,canvas,iframe,input,swarm-lab';
 
 export interface Gap {
 	block: DOMRect;
@@ -12,6 +14,8 @@ export interface Gap {
 	row: DOMRect;
 	/** True if the gap is too small for the bar. The bar is then right-aligned, where it's least likely to cover text. */
 	isTight: boolean;
+	/** True if the bar is below the block, in a margin that leaves little height for a button's rim. */
+	isLow: boolean;
 }
 
 /** Returns false for hidden elements, such as those in an inactive tab or a closed <details>. */
@@ -27,7 +31,7 @@ export function measureGap(element: Element): Gap | undefined {
 		.filter(({ width, left }) => width > 0 && left < block.left + block.width / 2);
 	const lines = [code, element].map((box) => lastLineBottom(box) ?? block.bottom);
 	const ceiling = Math.min(Math.max(...lines, ...buttons.map(({ bottom }) => bottom)), block.bottom);
-	const floor = Math.min(nextContentTop(element, block), clipBottom(element, block));
+	let floor = Math.min(nextContentTop(element, block, CONTENT), clipBottom(element, block));
 	let top = ceiling;
 	for (const scroller of [element, ...element.querySelectorAll('pre,code,table,div:has(pre)')]) {
 		if (scroller.scrollWidth <= scroller.clientWidth || !/auto|scroll/.test(getComputedStyle(scroller).overflowX))
@@ -38,6 +42,10 @@ export function measureGap(element: Element): Gap | undefined {
 		const edge = Math.min(bottom, block.bottom);
 		top = Math.max(top, isOverlay ? Math.min(edge, floor - HEIGHT.comfortable) : edge);
 	}
+	// The bar only reaches into the padding of this code block or the next if the margin between them is too small.
+	const marginEnd = Math.min(floor, nextContentTop(element, block, 'pre'));
+	const isBelow = Math.round(marginEnd - block.bottom) >= HEIGHT.least;
+	if (isBelow) [top, floor] = [block.bottom, marginEnd];
 	const space = floor - top;
 	const height = Math.floor(
 		Math.max(HEIGHT.least, Math.min(space, HEIGHT.comfortable), Math.min(space - 4, HEIGHT.most))
@@ -52,7 +60,8 @@ export function measureGap(element: Element): Gap | undefined {
 		block,
 		radius: radii.find((radius) => radius !== '0px') ?? '',
 		row: new DOMRect(left, y, right - left, height),
-		isTight
+		isTight,
+		isLow: isBelow && height < HEIGHT.comfortable
 	};
 }
 
@@ -76,14 +85,14 @@ function lastLineBottom(code: Element): number | undefined {
 	return undefined;
 }
 
-/** Returns the top edge of the first text, image or control below the block. */
-function nextContentTop(element: Element, block: DOMRect): number {
+/** Returns the top edge of the first text below the block, or of the first element there that matches `boxes`. */
+function nextContentTop(element: Element, block: DOMRect, boxes: string): number {
 	const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT);
 	walker.currentNode = element;
 	while (walker.lastChild());
 	for (let node = walker.nextNode(); node; node = walker.nextNode()) {
 		const owner = node instanceof Element ? node : node.parentElement!;
-		const isBox = owner.matches('img,svg,video,canvas,iframe,input,swarm-lab');
+		const isBox = owner.matches(boxes);
 		const box = node instanceof Text ? linesOf(node)[0] : isBox && owner.getClientRects()[0];
 		// Ignore content near the right edge, such as the next block's corner label.
 		if (box && box.bottom > block.bottom && box.left < block.right - 80 && isShown(owner)) return box.top;
