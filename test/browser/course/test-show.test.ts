@@ -28,6 +28,26 @@ it("plays a test's first failure and its success on a copy, without holding the 
 	await page.evaluate(() => window.swarmlab.speed(1));
 	await hasMarkedTrial();
 	await goals.getByText('web had 2 replicas on mgr1').waitFor();
+	// At no width does a line of the list begin with the punctuation that follows a name.
+	const stranded = await goals.locator('ol:has([data-trial])').evaluate((list: HTMLElement) => {
+		const widths = Array.from({ length: 300 }, (_, i) => 150 + i).filter((width) => {
+			list.style.width = `${width}px`;
+			const texts = document.createTreeWalker(list, NodeFilter.SHOW_TEXT);
+			return [...list.querySelectorAll('code')].some((code) => {
+				texts.currentNode = code.lastChild!;
+				let next = texts.nextNode();
+				while (next?.textContent === '') next = texts.nextNode();
+				if (!next || !/^[.,]/.test(next.textContent!)) return false;
+				const mark = new Range();
+				mark.setStart(next, 0);
+				mark.setEnd(next, 1);
+				return mark.getBoundingClientRect().left < code.getBoundingClientRect().right - 1;
+			});
+		});
+		list.style.width = '';
+		return widths;
+	});
+	expect(stranded).toEqual([]);
 	const before = await inputs();
 	while (!(await show.getByText(testing.show.failure).isVisible())) await button(testing.show.later).press('Enter');
 	await button(testing.show.earlier).click();

@@ -9,6 +9,7 @@
 
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
+	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import { useApp } from '../../../state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
@@ -64,14 +65,14 @@
 
 <div id="test-status" tabindex="-1">
 	{#if t && isCopy}
-		<p><b>{t.copy}</b> {@html say}</p>
+		<p><b>{t.copy}</b> {@html tiePunctuation(say)}</p>
 		<button class="button primary" aria-disabled={session.phase !== 'live'} onclick={() => void go('back')}>
 			{t.back}
 		</button>
 	{:else if t && !lessonNav.isSimulated}
 		<p>{t.untested}</p>
 		<ul>
-			{#each tested as { goal }, index (index)}<li>{@html goal}</li>{/each}
+			{#each tested as { goal }, index (index)}<li>{@html tiePunctuation(goal)}</li>{/each}
 		</ul>
 	{:else if t && list}
 		{#key list}

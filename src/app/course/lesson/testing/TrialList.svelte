@@ -1,5 +1,7 @@
 <!-- @component Lists what a test tried and what came of it. Its marks follow the film. -->
 <script lang="ts">
+	import { codedHtml } from '../../../../common/goal-note.ts';
+	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import { deedText, resultText } from '../../../../common/trial-text.ts';
 	import type { TestTrial, TrialTexts } from '../../../../core/lesson/report/trial.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -45,9 +47,9 @@
 				<span class="now"><Icon name="play" size={14} /></span>
 			</span>
 			<span>
-				<b><Coded text={deedText(trial, t)} />{result ? t.colon : t.stop}</b><Coded
-					text={result}
-				/>{#if report}{t.space}<span class="report">{@html report}</span>{/if}
+				<b><Coded text={deedText(trial, t)} />{result ? t.colon : t.stop}</b><span class="result">
+					{@html tiePunctuation(codedHtml(result))}
+				</span>{#if report}{t.space}<span class="report">{@html tiePunctuation(report)}</span>{/if}
 			</span>
 		</li>
 	{/each}
@@ -69,6 +71,12 @@
 	b {
 		color: var(--ink);
 		font-weight: 600;
+	}
+
+	.result :global(code) {
+		font-size: 0.93em;
+		font-weight: 600;
+		overflow-wrap: anywhere;
 	}
 
 	.report {
