@@ -11,7 +11,7 @@
 	import EditorBeside from './EditorBeside.svelte';
 	import FirstPrompt from './FirstPrompt.svelte';
 	import { acceptDroppedFiles } from './add-files.ts';
-	import { machinesNamedIn } from './named-machines.ts';
+	import { machinesFor } from './named-machines.ts';
 	import { PANES } from './panes.ts';
 	import { CATCHING_UP, SMALL_SCREEN } from './lazy.ts';
 	import PastNote from './notes/PastNote.svelte';
@@ -90,7 +90,7 @@
 	let named = $derived.by(() => {
 		if (!app.workspace.isQuiet) return undefined;
 		const machines = session.shape?.machines.map(({ name }) => name) ?? [];
-		return machinesNamedIn(lessonNav.guide.open, machines);
+		return machinesFor(lessonNav.guide.step, lessonNav.guide.open, machines);
 	});
 
 	function openTab(tab: SideTab): void {

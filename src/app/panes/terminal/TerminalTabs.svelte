@@ -16,7 +16,7 @@
 		panes: readonly PaneName[];
 		/** The editor's position relative to the terminal, or undefined if editing is disabled. */
 		editor: 'closed' | 'beside' | 'instead' | undefined;
-		/** In a puzzle, the machines that it names. The others of a large cluster wait in the menu. */
+		/** In a puzzle, the machines that it's about. The others of a large cluster wait in the menu. */
 		named: readonly string[] | undefined;
 	}
 
