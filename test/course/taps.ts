@@ -5,11 +5,9 @@ export const TAPPED_LESSONS = ['first-swarm', 'swarm-replicas', 'swarm-mesh', 's
 /** The most taps that a puzzle may need. */
 export const MAX_TAPS = 40;
 
-/** Returns a command as chips spell it: with long options, and a space at the end. */
+/** Returns a command as chips spell it: with `--detach`, which not every lesson's cards abbreviate, and a space at the end. */
 export const inChips = (command: string): string =>
-	`${command} `.replace(/^docker service .*/, (line) =>
-		line.replaceAll(' -p ', ' --publish ').replaceAll(' -d ', ' --detach ')
-	);
+	`${command} `.replace(/^docker service .*/, (line) => line.replaceAll(' -d ', ' --detach '));
 
 /** Returns the position of an action's card among a step's cards, or -1 if the learner has to write it. */
 export const cardFor = ({ blocks }: Step, action: Action): number =>

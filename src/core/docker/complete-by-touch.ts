@@ -15,6 +15,8 @@ export interface Surroundings {
 	managerAddresses: readonly string[];
 	/** The words of earlier docker commands, newest first. */
 	earlier: readonly (readonly string[])[];
+	/** The words of the commands that a lesson's step shows. An option that its text names has no command before it. */
+	shown: readonly (readonly string[])[];
 }
 
 interface ServiceFacts {
@@ -46,6 +48,8 @@ interface Parts {
 	/** The words up to the command's name. */
 	head: string[];
 	options: { flag: Flag; value: string }[];
+	/** The options as they were written, such as `-p`, by their long form. */
+	spellings: [long: string, written: string][];
 	args: string[];
 	/** The flag whose value comes next. */
 	open: Flag | undefined;
@@ -69,7 +73,10 @@ export function* dockerChoices(
 		return found.sort((a, b) => rankOf(a) - rankOf(b)).map((one) => (one.endsWith('=') ? one : `${one} `));
 	}
 	const parts = partsOf(tree, words);
-	if (!parts) return [...(yield* byTab(words, word)), '--help '];
+	if (!parts) {
+		const next = around.shown.flatMap((line) => (words.every((one, i) => one === line[i]) && line[words.length]) || []);
+		return [...withFirst(finished(next), yield* byTab(words, word)), '--help '];
+	}
 	const { command, head, options, args, open } = parts;
 	const earlier = around.earlier.flatMap((line) => partsOf(tree, line) ?? []);
 	if (open) {
@@ -81,11 +88,30 @@ export function* dockerChoices(
 	// The words after an image or a container are the container's own command.
 	if (command.interspersed === false && args.length > 0) return names;
 	const spent = options.flatMap(({ flag }) => (REPEATABLE.includes(flag.type) ? [] : `--${flag.name} `));
-	const flags = (yield* byTab(head, '-')).filter((flag) => !spent.includes(flag));
+	const unspent = (yield* byTab(head, '-')).filter((flag) => !spent.includes(flag));
+	const shown = around.shown.flatMap(
+		(line) => partsOf(tree, line[0]?.startsWith('-') ? [...head, ...line] : line) ?? []
+	);
+	const flags = asWritten(unspent, spellingsIn(shown, command), spellingsIn(earlier, command));
 	const pipe = args.length >= command.args.min ? ['| '] : [];
 	if (args.length >= (command.args.max ?? Infinity)) return [...flags, ...pipe];
 	// No option can follow an image, so the images wait until the most common options have been offered.
 	return [...(command.completes === 'image' ? flags.slice(0, OPTIONS_BEFORE_IMAGE) : []), ...names, ...flags, ...pipe];
+}
+
+/** Moves those of the `first` words to the front that are among the `choices`. */
+const withFirst = (first: readonly string[], choices: readonly string[]): string[] => [
+	...new Set([...first.filter((word) => choices.includes(word)), ...choices])
+];
+
+const spellingsIn = (lines: readonly Parts[], command: Command): Parts['spellings'] =>
+	lines.flatMap((line) => (line.command === command ? line.spellings : []));
+
+/** Puts the step's options first, and spells each as the step or the user has. The long forms of short ones come last. */
+function asWritten(flags: readonly string[], shown: Parts['spellings'], earlier: Parts['spellings']): string[] {
+	const spellings = new Map([...shown, ...earlier].reverse());
+	const first = shown.map(([long]) => long);
+	return [...new Set([...withFirst(first, flags).map((long) => spellings.get(long) ?? long), ...flags])];
 }
 
 const rankOf = (word: string): number => (COMMON.includes(word) ? COMMON.indexOf(word) : COMMON.length);
@@ -101,7 +127,14 @@ function partsOf(tree: CommandTree, words: readonly string[]): Parts | undefined
 	const given = withoutGlobalFlags(tree, words.slice(1));
 	const { command, depth } = commandOf(tree, given);
 	if (!command) return undefined;
-	const parts: Parts = { command, head: ['docker', ...given.slice(0, depth)], options: [], args: [], open: undefined };
+	const parts: Parts = {
+		command,
+		head: ['docker', ...given.slice(0, depth)],
+		options: [],
+		spellings: [],
+		args: [],
+		open: undefined
+	};
 	for (const word of given.slice(depth)) {
 		if (parts.open) {
 			parts.options.push({ flag: parts.open, value: word });
@@ -111,8 +144,11 @@ function partsOf(tree: CommandTree, words: readonly string[]): Parts | undefined
 		} else {
 			parts.open = flagExpectingValue(command.flags, word);
 			const [, name, value = ''] = /^--([^=]+)(?:=(.*))?$/.exec(word) ?? [];
-			const flag = command.flags.find((one) => one.name === name);
-			if (flag && !parts.open) parts.options.push({ flag, value });
+			const letters = /^-[a-z]+$/i.test(word) ? [...word] : [];
+			for (const flag of command.flags.filter((one) => one.name === name || letters.includes(one.short ?? ''))) {
+				parts.spellings.push([`--${flag.name} `, name ? `--${name} ` : `-${flag.short!} `]);
+				if (flag !== parts.open) parts.options.push({ flag, value });
+			}
 		}
 	}
 	return parts;

@@ -1,5 +1,6 @@
 // The words that a phone offers for building a command by tapping. They come from the shell's completion, the cluster's
-// view and the user's own commands. No request is sent, so asking leaves no trace, and no lesson is known here.
+// view, the user's own commands and those on the screen. No request is sent, so asking leaves no trace, and no solution
+// is known here.
 import { dockerChoices, finished, numbers, type Surroundings } from '../docker/complete-by-touch.ts';
 import { dockerCommands } from '../docker/lazy.ts';
 import { actualWords, complete, splitCommand } from '../shell/line-editor/completion.ts';
@@ -14,6 +15,8 @@ export interface ChipRequest {
 	line: string;
 	/** The command lines that the user has run on any machine, oldest first. */
 	earlier: readonly string[];
+	/** The command lines and single options that the user can read in a lesson's step. Their words come early. */
+	shown?: readonly string[];
 }
 
 export interface Chip {
@@ -33,15 +36,17 @@ const UFW_VERBS = ['status', 'allow', 'deny', 'delete', 'enable', 'disable'];
 const NODE_PORTS = [22, 2377, 4789, 7946];
 
 /** Returns the chips for a line, likeliest first. The process only yields to wait for lazy modules. */
-export function* chipsFor(world: World, { machine: name, line, earlier }: ChipRequest): Process<Chip[]> {
+export function* chipsFor(world: World, request: ChipRequest): Process<Chip[]> {
+	const { machine: name, line, earlier, shown = [] } = request;
 	const machine = world.machine(name);
 	const { shell } = machine;
 	if (!shell || !machine.isOn) return [];
 	const { words, word, start, isRedirect } = splitCommand(line);
 	const actual = actualWords(shell, words);
-	const history = earlier
-		.toReversed()
-		.flatMap((text) => splitCommand(`${text};`).earlier.map((one) => actualWords(shell, one)));
+	const commandsIn = (text: string): string[][] =>
+		splitCommand(`${text};`).earlier.map((one) => actualWords(shell, one));
+	const history = earlier.toReversed().flatMap(commandsIn);
+	const inStep = shown.flatMap(commandsIn);
 	const used = history.filter(([program]) => program === actual[0]);
 	const byTab = function* (): Process<string[]> {
 		const { candidates } = yield* complete(shell, line, line.length);
@@ -53,12 +58,12 @@ export function* chipsFor(world: World, { machine: name, line, earlier }: ChipRe
 	else if (actual.length === 0) {
 		const usual = line.slice(0, start).trimEnd().endsWith('|')
 			? FILTERS
-			: [...FIRST_WORDS, ...history.flatMap(([one]) => one ?? []), ...OTHER_PROGRAMS];
+			: [...FIRST_WORDS, ...[...inStep, ...history].flatMap(([one]) => one ?? []), ...OTHER_PROGRAMS];
 		const exists = (words: string): boolean => words === 'cd' || machine.programNames().includes(words.split(' ')[0]!);
 		choices = [...finished(usual.filter(exists)), ...(word === '' ? [] : yield* byTab())];
 	} else if (actual[0] === 'docker' && machine.program('docker')) {
 		// Tab would ask the engine for names, so docker's completion gets them from the view instead.
-		const around = surroundingsOf(world.view, machine, used);
+		const around = { ...surroundingsOf(world.view, machine), earlier: used, shown: inStep };
 		const own = yield* dockerChoices(yield* dockerCommands(machine.clientEra), around, actual, word);
 		choices = [...own.filter((one) => PLAIN.test(one)), ...(yield* filesFor(machine, actual, word))];
 	} else {
@@ -110,7 +115,7 @@ function networkChoices(view: ClusterView, [program, ...args]: readonly string[]
 	return [`${port}/tcp `, `${port}/udp `, ...(word.includes('/') ? [] : numbers(word))];
 }
 
-function surroundingsOf(view: ClusterView, { hostname }: Machine, earlier: Surroundings['earlier']): Surroundings {
+function surroundingsOf(view: ClusterView, { hostname }: Machine): Omit<Surroundings, 'earlier' | 'shown'> {
 	const store = view.bestStore();
 	const own = view.machines.get(hostname)!;
 	const nodes = [...(store?.nodes.values() ?? [])];
@@ -139,7 +144,6 @@ function surroundingsOf(view: ClusterView, { hostname }: Machine, earlier: Surro
 		})),
 		nodeLabels: nodes.flatMap(({ labels }) => Object.entries(labels?.value ?? {}).map((pair) => pair.join('='))),
 		addresses: [own.address, ...(own.publicAddress ? [own.publicAddress] : [])],
-		managerAddresses: [...view.machines.values()].filter(({ manager }) => manager).map(({ address }) => address),
-		earlier
+		managerAddresses: [...view.machines.values()].filter(({ manager }) => manager).map(({ address }) => address)
 	};
 }

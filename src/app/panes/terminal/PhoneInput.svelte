@@ -12,6 +12,7 @@
 	import Chips, { type ChipButton } from './Chips.svelte';
 	import { neighbourOf, ownCommands } from './own-history.ts';
 	import { DOWN, SIGNS, UP } from './extra-keys.ts';
+	import { shownCommands } from './shown-commands.ts';
 	import { tokenOffer } from './token-offer.ts';
 
 	let { session }: { session: Session } = $props();
@@ -73,10 +74,12 @@
 		const { cluster } = session.facts;
 		return `${cluster.bestStore()?.index} ${cluster.commands.length} ${cluster.machines.get(machine)?.power}`;
 	});
+	/** What the step shows, as one text, so that the chips are only asked for again when it changes. */
+	let shown = $derived(lessonNav.lesson && lessonNav.session ? shownCommands(lessonNav.guide.open).join('\n') : '');
 	$effect(() => {
 		void [clusterStamp, isRunning];
 		if (!lessonNav.isSimulated || session.phase !== 'live' || session.stopped || isForProgram) return;
-		const request = { machine, line: before, earlier: untrack(historyOf) };
+		const request = { machine, line: before, earlier: untrack(historyOf), shown: shown.split('\n') };
 		const signal = getAbortSignal();
 		const asked = session.call('chips', request).then(
 			(words) => signal.aborted || (answer = { line: request.line, words }),

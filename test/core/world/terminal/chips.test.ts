@@ -54,6 +54,27 @@ it('offers the names and images of earlier commands, unless a name is taken or n
 	expect(labelsAt('docker service create --name blog ')).not.toContain('--name');
 });
 
+const labelsInStep = (line: string, ...shown: string[]): string[] =>
+	playNow(chipsFor(story.world, { machine: 'mgr1', line, earlier: [], shown })).map(({ label }) => label);
+
+it("puts the words that a step shows first, where they're valid", () => {
+	const shown = ['docker service create -dp 80:80 nginx', 'docker stop {{container web}}', 'docker service stop'];
+	expect(labelsInStep('docker ', ...shown).slice(0, 3)).toEqual(['service', 'stop', 'node']);
+	expect(labelsInStep('docker service ', ...shown).slice(0, 3)).toEqual(['create', 'ls', 'ps']);
+	expect(labelsInStep('docker service ', ...shown)).not.toContain('stop');
+	expect(labelsInStep('docker service create ', ...shown).slice(0, 3)).toEqual(['-d', '-p', '--name']);
+	expect(labelsInStep('docker service update web ', ...shown, '--update-order')[0]).toBe('--update-order');
+	expect(labelsInStep('docker service ls ', '--update-order')).toEqual(labelsAt('docker service ls '));
+	expect(labelsInStep('', 'sudo tar -czf a.tgz .').indexOf('tar')).toBe(5);
+});
+
+it('spells an option as it was written, and keeps its long form', () => {
+	const earlier = ['docker service create -d -p 80:80 nginx'];
+	expect(labelsAt('docker service create ', earlier).slice(0, 3)).toEqual(['--name', '--replicas', '-p']);
+	expect(labelsAt('docker service create --pub', earlier)).toEqual(['--publish']);
+	expect(labelsAt('docker service create -d ', earlier).filter((one) => /^(-d|--detach)$/.test(one))).toEqual([]);
+});
+
 it("only offers what the machine's client has", () => {
 	const old = new World({ ...story.world.recording(), era: '1.12.3', inputs: [], end: 0 });
 	const flags = chipsAt('docker service create --', [], old).map(({ label }) => label);
