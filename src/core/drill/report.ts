@@ -77,6 +77,7 @@ export const CAUSES = {
 	providerOfV2: ['never-starts', 'ship-proxy/traefik'],
 	providerOfV3: ['never-starts', 'ship-proxy/traefik'],
 	ends: ['never-starts', 'ship-stack/crash'],
+	checkNeverRuns: ['never-starts', 'ship-updates/health'],
 	stillStarting: ['never-starts', 'ship-stack/look'],
 	wrongPort: ['no-answer', 'ship-stack/deploy'],
 	wrongPortLabel: ['no-answer', 'ship-proxy/route'],

@@ -6,4 +6,4 @@
  * comments, renames and moves, and never reuse an old one. The lesson tests fail if a trace changes under the same name
  * (test/course/traces.txt).
  */
-export const SIMULATION_NAME = '1.22.0-2';
+export const SIMULATION_NAME = '1.23.0';

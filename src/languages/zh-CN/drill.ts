@@ -107,10 +107,15 @@ export const drill: DrillReportTexts = {
 			'程序一启动就结束了，Swarm 只好反复重启它。',
 			'换一条能持续运行的命令。如果它只需要执行一次，就用 `mode: replicated-job`。'
 		],
+		checkNeverRuns: ({ service }) => [
+			`\`${service}\` 永远不会就绪。`,
+			'健康检查的列表不以 `CMD` 或 `CMD-SHELL` 开头时，Docker 不会执行它，Swarm 却一直在等它的结果。',
+			'在列表最前面加上 `CMD`，或者把 `test` 写成一个字符串。'
+		],
 		stillStarting: ({ service }) => [
 			`等了 15 分钟，\`${service}\` 仍未就绪。`,
 			'它也没有失败，所以演练跳过了它。',
-			'看看健康检查里的时间是不是太长。如果 `test` 是列表，第一项必须是 `CMD` 或 `CMD-SHELL`。'
+			'看看健康检查里的时间是不是太长。'
 		],
 		wrongPort: ({ service, name, detail }) => [
 			`访客访问不到 \`${service}\`。`,

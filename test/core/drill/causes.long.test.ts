@@ -82,6 +82,7 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 	outOfMemory: ['error', 'Raise', stack(`${MYSQL}, deploy: {resources: {limits: {memory: 16M}}}`)],
 	exits: ['error', 'its settings', stack('image: postgres:16')],
 	ends: ['error', 'replicated-job', stack('image: alpine')],
+	checkNeverRuns: ['error', 'Put `CMD`', stack(`${WEB}, healthcheck: {test: [curl, -f, localhost]}`)],
 	stillStarting: ['warning', 'the times', stack(`${WEB}, ${CHECK.replace('2s', '1h')}`)],
 	wrongPort: ['error', 'Publish the port', stack('image: nginx, ports: ["80:81"]')],
 	providerOfV2: ['error', 'use `providers.swarm`', stack(TRAEFIK.replace('.swarm', '.docker.swarmMode'))],

@@ -1,3 +1,4 @@
+import { probeOf, waitsForHealth } from '../../engine/containers/health.ts';
 import type { TaskSummary } from '../../trace-events.ts';
 import { visitReason } from '../../view/text/visit-reason.ts';
 import { STREAMS_MAX } from '../../world/outside/visitors-args.ts';
@@ -100,6 +101,8 @@ export class Deployment {
 		const waiting = tasks.find(isWaiting)?.err ?? (tasks.length === 0 ? '' : undefined);
 		if (waiting !== undefined) return found(...whyWaiting(waiting, 'noNode'), waiting);
 		const failed = tasks.findLast(hasFailed);
+		const check = { Test: service.config.healthcheck?.test ?? [] };
+		if (!failed && waitsForHealth(check) && !probeOf(check)) return found('checkNeverRuns', 'healthcheck.test');
 		if (!failed) return found('stillStarting', '');
 		const { err } = failed;
 		if (variablesIn(this.file, name, 'image').length > 0 && image.knows === 'missing')

@@ -107,10 +107,15 @@ const findings: Record<Cause, FindingText> = {
 		'Its program ends right away, and Swarm keeps starting it again.',
 		'Give it a command that keeps running, or use `mode: replicated-job` if it should only run once.'
 	],
+	checkNeverRuns: ({ service }) => [
+		`\`${service}\` never becomes ready.`,
+		"Docker ignores a health check whose list doesn't begin with `CMD` or `CMD-SHELL`, but Swarm still waits for its result.",
+		'Put `CMD` at the start of the list, or write `test` as one string.'
+	],
 	stillStarting: ({ service }) => [
 		`\`${service}\` wasn't ready after 15 minutes.`,
 		"It hasn't failed either, so the drill left it out.",
-		'Check the times in its health check. If its `test` is a list, it has to begin with `CMD` or `CMD-SHELL`.'
+		'Check the times in its health check.'
 	],
 	wrongPort: ({ service, name, detail }) => [
 		`Visitors can't reach \`${service}\`.`,
