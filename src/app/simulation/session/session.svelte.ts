@@ -7,6 +7,7 @@ import type { SaveFailure } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
 import { puzzleIn } from '../../../core/world/puzzle.ts';
 import type { Recording } from '../../../core/world/recording.ts';
+import { hasEarlyCommand } from '../../xterm/early/take-over.ts';
 import type { ScreenAppearance } from '../../xterm/screens.ts';
 import { reportActivity, watchActivity } from '../../ui/dom/user-activity.ts';
 import { Cancelled, withCancellation } from '../worker-client/cancellation.ts';
@@ -484,7 +485,8 @@ export class Session {
 		this.time.clearRedo();
 		// Ctrl+C and Ctrl+U clear the line, including any command that the lesson has typed there.
 		if (/[\x03\x15]/.test(text) && this.notes.typed?.machine === machine) this.notes.typed = undefined;
-		this.source.send({ type: 'input', machine, text });
+		const isOverdue = text.includes('\r') && hasEarlyCommand();
+		this.source.send({ type: 'input', machine, text, ...(isOverdue && { isOverdue }) });
 		this.recorded?.type(machine, text);
 		this.changed();
 	}

@@ -213,6 +213,7 @@ export class Driver {
 				this.pacer.endBeat('skipped');
 				this.pacer.applyInput((world) => world.terminal(message.machine).input(message.text));
 				this.pacer.finishEcho(message.machine);
+				if (message.isOverdue) this.pacer.hurry();
 				return;
 			case 'resize':
 				return this.pacer.afterBeats(() => {

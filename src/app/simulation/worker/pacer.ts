@@ -33,6 +33,8 @@ const ECHO_MS = 50;
 const NEXT_BEAT_MS = 40;
 /** How far to run ahead when slow motion is skipped, so that a command has ended before the next key reaches its terminal. */
 const SKIPPED_MS = 400;
+/** How much virtual time passes at once for a command that has already waited for the page to load, in ms. */
+const OVERDUE_MS = 1000;
 export const SPEEDS = { least: 0.1, most: 100 } as const;
 
 /**
@@ -64,6 +66,8 @@ export class Pacer {
 	/** The reference point for pacing: virtual time `anchorNow` corresponds to real time `anchorWall`. */
 	private anchorNow = 0;
 	private anchorWall = 0;
+	/** The virtual time up to which the simulation doesn't wait for the real clock. */
+	private hurriesUntil = 0;
 	private readonly stall = new StallDetector();
 	/** The world for which a lazy module is being loaded, to avoid requesting the module twice. */
 	private waiting: WorldApi | undefined;
@@ -101,7 +105,7 @@ export class Pacer {
 		this.instance = this.skip = this.waits = undefined;
 		this.slowMotion.reset();
 		this.postponed = [];
-		this.pendingResults = 0;
+		this.pendingResults = this.hurriesUntil = 0;
 	}
 
 	play(): void {
@@ -137,6 +141,11 @@ export class Pacer {
 		this.speed = Math.min(SPEEDS.most, Math.max(SPEEDS.least, speed));
 		this.anchor();
 		this.tick();
+	}
+
+	/** Lets the command that was just entered run without waiting for the real clock. */
+	hurry(): void {
+		if (this.world && this.playing) this.hurriesUntil = this.world.sim.now + OVERDUE_MS;
 	}
 
 	/** Advances to the next non-routine event, but by at most one virtual minute. */
@@ -282,11 +291,13 @@ export class Pacer {
 		}
 		const begun = this.host.clock();
 		const due = this.anchorNow + (begun - this.anchorWall) * this.speed;
-		const target = Math.max(world.sim.now, Math.floor(due));
+		const { hurriesUntil } = this;
+		const target = Math.max(world.sim.now, Math.floor(due), hurriesUntil);
 		const isReached = this.guard(() =>
 			this.runToBeat(world, target, () => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong())
 		);
-		if (isReached === false && due - world.sim.now > MAX_LAG_MS * this.speed) this.anchor();
+		if (isReached) this.hurriesUntil = 0;
+		if (hurriesUntil > 0 || (isReached === false && due - world.sim.now > MAX_LAG_MS * this.speed)) this.anchor();
 		return isReached !== false;
 	}
 

@@ -61,6 +61,15 @@ describe('the driver of a world', () => {
 		expect(desk.status.now).toBeLessThanOrEqual(2000);
 	});
 
+	it("doesn't make a command wait again if it was entered while the page was loading", () => {
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'sleep 1\r', isOverdue: true });
+		desk.pass(100);
+		expect(desk.status.now).toBeGreaterThanOrEqual(1000);
+		desk.pass(1900);
+		expect(desk.status.now).toBeGreaterThan(2800);
+		expect(desk.status.now).toBeLessThanOrEqual(3000);
+	});
+
 	it('goes a hundred times as fast at speed 100, and ten times as slow at 0.1', () => {
 		desk.driver.setSpeed(100);
 		desk.pass(1000);
