@@ -2,7 +2,7 @@
 import type { Environment } from '@marcbachmann/cel-js';
 import { spendSteps } from './limits.ts';
 import { hasPrinted } from '../snapshot/program-output.ts';
-import { matchesProgram } from './program-pattern.ts';
+import { programMatcher } from './program-pattern.ts';
 import type { ProgramFacts } from '../snapshot/programs.ts';
 import type { ServiceFacts, Snapshot } from '../snapshot/snapshot.ts';
 import { spellingsOf } from '../snapshot/spellings.ts';
@@ -97,9 +97,8 @@ function serves(name: string, port?: Amount): boolean {
 function runs(patterns: Patterns, since: Amount = 0): ProgramFacts[] {
 	const all = [patterns].flat().map(String);
 	spendSteps(scope.programs.length * all.join('').length);
-	return scope.programs.filter(
-		(program) => program.started >= since && all.some((one) => matchesProgram(program, one))
-	);
+	const tests = all.map(programMatcher);
+	return scope.programs.filter((program) => program.started >= since && tests.some((test) => test(program)));
 }
 
 const successes = (patterns: Patterns, since?: Amount): ProgramFacts[] =>

@@ -16,12 +16,17 @@ export function dockerChains(table: FilterTable): () => void {
 	/** Used to detect daemon restarts, since each run creates a new `Networks` object. */
 	let known: Networks | undefined;
 	let written: Record<string, string[]> = {};
+	let writtenFor = '';
 	return () => {
 		const { networks } = machine.engine;
 		if (!networks) return;
 		// Docker sets the FORWARD policy to DROP when it first enables IP forwarding.
 		if (!known) table.setPolicy('FORWARD', 'DROP');
-		const wanted = desiredChains(machine, networks);
+		// This runs for every forwarded packet.
+		const exposed = exposedBy(machine, networks);
+		const key = JSON.stringify(exposed);
+		if (networks === known && key === writtenFor) return;
+		const wanted = desiredChains(machine, exposed);
 		for (const [name, lines] of Object.entries(wanted)) {
 			if (networks === known && lines.join() === written[name]?.join()) continue;
 			if (name !== 'FORWARD' && name !== 'DOCKER-USER') {
@@ -37,6 +42,33 @@ export function dockerChains(table: FilterTable): () => void {
 		}
 		known = networks;
 		written = wanted;
+		writtenFor = key;
+	};
+}
+
+/** Everything that Docker's rules depend on while it runs. */
+interface Exposed {
+	bridges: [card: string, separates: boolean][];
+	/** The ports of the routing mesh, newest first. */
+	meshPorts: string[];
+	containerPorts: [address: string, card: string, port: number][];
+	hasIngress: boolean;
+}
+
+function exposedBy({ host }: FirewallMachine, networks: Networks): Exposed {
+	const bridges = networks.all().filter(({ driver, internal }) => driver === 'bridge' && !internal);
+	const meshPorts: Exposed['meshPorts'] = [];
+	const containerPorts: Exposed['containerPorts'] = [];
+	for (const [key, { handler }] of host.listeners) {
+		const inside = typeof handler === 'object' ? handler.inside?.() : undefined;
+		if (inside?.port) containerPorts.push([inside.address, inside.card, inside.port]);
+		else if (inside) meshPorts.unshift(key.slice(4));
+	}
+	return {
+		bridges: bridges.map((network) => [bridgeName(network), isIccDisabled(network)]),
+		meshPorts,
+		containerPorts,
+		hasIngress: meshPorts.length > 0 || host.firewall.chains.has('DOCKER-INGRESS')
 	};
 }
 
@@ -44,22 +76,18 @@ export function dockerChains(table: FilterTable): () => void {
  * Returns Docker's rules for each chain. Sources: a real Docker 20.10.24, and moby's
  * integration/network/bridge/iptablesdoc for Docker 28.
  */
-function desiredChains({ host, era }: FirewallMachine, networks: Networks): Record<string, string[]> {
+function desiredChains({ era }: FirewallMachine, exposed: Exposed): Record<string, string[]> {
 	const { userChain, forwardChain, namesFirewall } = era.capabilities;
-	const bridges = networks.all().filter(({ driver, internal }) => driver === 'bridge' && !internal);
 	const each = (rules: (card: string, separates: boolean) => string | string[]): string[] =>
-		bridges.flatMap((network) => rules(bridgeName(network), isIccDisabled(network)));
-	const mesh: string[] = [];
-	const published: string[] = [];
-	for (const [key, { handler }] of host.listeners) {
-		const inside = typeof handler === 'object' ? handler.inside?.() : undefined;
-		if (!inside) continue;
-		const { address, card, port } = inside;
-		if (port) published.push(`-d ${address} ! -i ${card} -o ${card} -p tcp --dport ${port} -j ACCEPT`);
-		else
-			mesh.unshift(`-p tcp --dport ${key.slice(4)} -j ACCEPT`, `-p tcp --sport ${key.slice(4)} ${ACCEPT_ESTABLISHED}`);
-	}
-	const ingress = mesh.length > 0 || host.firewall.chains.has('DOCKER-INGRESS') ? ['-j DOCKER-INGRESS'] : [];
+		exposed.bridges.flatMap((bridge) => rules(...bridge));
+	const mesh = exposed.meshPorts.flatMap((port) => [
+		`-p tcp --dport ${port} -j ACCEPT`,
+		`-p tcp --sport ${port} ${ACCEPT_ESTABLISHED}`
+	]);
+	const published = exposed.containerPorts.map(
+		([address, card, port]) => `-d ${address} ! -i ${card} -o ${card} -p tcp --dport ${port} -j ACCEPT`
+	);
+	const ingress = exposed.hasIngress ? ['-j DOCKER-INGRESS'] : [];
 	const end = forwardChain ? [] : ['-j RETURN'];
 	const leaving = each((card) => `-i ${card} ! -o ${card} -j DOCKER-ISOLATION-STAGE-2`);
 	// Docker inserts a new bridge's isolation rules at the top, except that 28 appends them in the first stage.

@@ -133,6 +133,7 @@ export class Firewall {
 
 /** Returns true if a packet's field satisfies a condition in iptables syntax (see `Match`). */
 export function matches(wanted: string, value: string | number): boolean {
+	if (!/[!,:/+]/.test(wanted)) return value === (typeof value === 'number' ? Number(wanted) : wanted);
 	if (wanted.startsWith('!')) return !matches(wanted.slice(1), value);
 	return wanted.split(',').some((one) => {
 		const [first = '', last] = one.split(/[:/]/);
