@@ -12,11 +12,11 @@ const OTHERS = [
 	['docker ps -a', /CONTAINER\s+ID/]
 ] as const;
 
-/** The response times to measure. `most` is the upper limit for each, as a multiple of its time in Swarmlab 0.3.0. */
+/** The response times to measure. `most` is the upper limit for each, as a multiple of its time in Swarmlab 1.22.0. */
 const ROWS = {
 	typing: { what: 'prompt takes keys', most: { fast: 1.15, slow: 1.15 } },
-	first: { what: 'docker swarm init, typed at once, has answered', most: { fast: 1.05, slow: 0.85 } },
-	others: { what: "then three commands that the lesson doesn't have", most: { fast: Infinity, slow: 1.15 } },
+	first: { what: 'docker swarm init, typed at once, has answered', most: { fast: 0.5, slow: 0.7 } },
+	others: { what: "then three commands that the lesson doesn't have", most: { fast: 1, slow: 1 } },
 	diagram: { what: 'diagram is there', most: { fast: Infinity, slow: Infinity } }
 } as const;
 type Row = keyof typeof ROWS;

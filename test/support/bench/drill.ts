@@ -6,7 +6,10 @@ import { emptySwarm } from '../../../src/core/drill/input.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 
 const isLarge = process.argv.includes('fifty');
-const fifty = Array.from({ length: 50 }, (_, i) => `  web${i}: {image: nginx, ports: ["${8000 + i}:80"]}\n`);
+const fifty = Array.from(
+	{ length: 50 },
+	(_, i) => `  web${i}: {image: nginx, ports: ["${8000 + i}:80"], deploy: {replicas: 2}}\n`
+);
 const order = {
 	name: 'compose.yaml',
 	text: isLarge ? `services:\n${fifty.join('')}` : readFileSync('test/support/data/drill/five-services.yml', 'utf8'),

@@ -24,6 +24,7 @@ import { gradingCost, SUBMISSIONS, type GradingCost } from './grading.ts';
 import { loadTable, pageLoads } from './loads.ts';
 import { hiddenCost, sessionCost, type SessionCost } from './long-session.ts';
 import { otherVersion } from './other-version.ts';
+import { sandboxWaits, updateCosts, type SandboxSize } from './sandbox-waits.ts';
 import { fileSizes, type FileSize } from './sizes.ts';
 import { costsOf, hourOfVisitors, jumpToLastStep, type Cost } from './speed.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
@@ -45,6 +46,8 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'page', text: 'only measure how the page loads and rests' },
 	{ name: 'speed', text: "only measure an hour of visitors, and a jump to a lesson's last step" },
 	{ name: 'long', text: 'only measure lessons that have been open for 10 and 100 minutes, and a hidden tab' },
+	{ name: 'sandbox', text: 'only measure "What if?" and puzzles' },
+	{ name: 'history', text: 'only measure a command after 30 and 300 updates of a service' },
 	{ name: 'answers', text: 'only measure how soon the first lesson answers' },
 	{
 		name: 'grading',
@@ -54,7 +57,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{
 		name: 'against',
 		value: 'COMMIT',
-		text: 'compare the answers, Replicas, the speed and long lessons with another commit, or with a built site'
+		text: 'compare the answers, Replicas, the speed, the history and long lessons with another commit, or with a built site'
 	},
 	{ name: 'quick', text: 'leave out how the page rests, and long lessons' },
 	{ name: 'only', value: 'NAME', text: 'with --page, only measure the pages whose name contains this' }
@@ -90,6 +93,15 @@ const atLeast = (limit: number, value: number): Pick<Figure, 'aim' | 'met'> => (
 	aim: `≥ ${limit}`,
 	met: value >= limit
 });
+
+/** The measurements that need a browser and the built sites, by their option. */
+const IN_BROWSER: Record<string, (browser: Browser, sites: readonly string[], times: number) => Promise<Figure[]>> = {
+	long: longFigures,
+	speed: speedFigures,
+	replicas: replicasFigures,
+	sandbox: sandboxFigures,
+	history: historyFigures
+};
 
 async function bench(argv: readonly string[]): Promise<void> {
 	const options = parseOptions(argv, OPTIONS);
@@ -170,9 +182,9 @@ async function bench(argv: readonly string[]): Promise<void> {
 	}
 	const against = options.text('against', '');
 	const sites = against === '' ? [dist] : [dist, otherVersion(against)];
-	if (options.has('speed') || options.has('long') || options.has('replicas')) {
+	const [, measure] = Object.entries(IN_BROWSER).find(([name]) => options.has(name)) ?? [];
+	if (measure) {
 		const browser = await launchChromium();
-		const measure = options.has('long') ? longFigures : options.has('speed') ? speedFigures : replicasFigures;
 		const figures = await measure(browser, sites, options.count('loads', 5, 1)).finally(() => browser.close());
 		process.stdout.write(
 			`${options.has('json') ? JSON.stringify({ figures }, undefined, '\t') : figureLines(figures)}\n`
@@ -288,6 +300,8 @@ async function bench(argv: readonly string[]): Promise<void> {
 			...momentFigures(await momentCost(browser, site)),
 			...(await speedFigures(browser, sites, options.count('loads', 5, 1))),
 			...(options.has('quick') ? [] : await longFigures(browser, sites)),
+			...(await sandboxFigures(browser, sites)),
+			...(await historyFigures(browser, sites)),
 			...essayFigures(await essayCost(browser, dist)),
 			...drilled,
 			...classStart,
@@ -467,6 +481,42 @@ async function longFigures(browser: Browser, [site, otherSite]: readonly string[
 		...figures,
 		{ what: 'what a hidden tab adds to a recording', value: added, unit: 's', ...atMost(120, added) },
 		{ what: 'its use of a processor afterwards', value: cpu, unit: '%', ...atMost(0.1, cpu) }
+	];
+}
+
+const SANDBOXES: Record<string, SandboxSize> = {
+	ordinary: { workers: 2, sites: 2, minutes: 10 },
+	large: { workers: 9, sites: 15, minutes: 60 }
+};
+
+async function sandboxFigures(browser: Browser, [dist]: readonly string[]): Promise<Figure[]> {
+	const site = await serveStatic(dist!);
+	const figures: Figure[] = [];
+	for (const [name, size] of Object.entries(SANDBOXES))
+		for (const [what, value] of Object.entries(await sandboxWaits(browser, site, size)))
+			figures.push({
+				what: `${name} sandbox: ${what}`,
+				value,
+				unit: 's',
+				...(name === 'ordinary' && atMost(1, value))
+			});
+	site.close();
+	return figures;
+}
+
+async function historyFigures(browser: Browser, [site, otherSite]: readonly string[]): Promise<Figure[]> {
+	const counts = [30, 300];
+	const own = await updateCosts(browser, site!, counts);
+	const other = otherSite ? await updateCosts(browser, otherSite, counts) : [];
+	const growth = own[1]! / own[0]!;
+	return [
+		...counts.flatMap((count, i) => [
+			{ what: `one more update after ${count}, on all processors`, value: own[i]!, unit: 'ms' },
+			...(otherSite
+				? [{ what: 'the same, compared with the other version', value: own[i]! / other[i]!, unit: '×' }]
+				: [])
+		]),
+		{ what: 'the later update compared with the earlier', value: growth, unit: '×', ...atMost(2, growth) }
 	];
 }
 
