@@ -59,7 +59,7 @@ export const sandbox = {
 		action: "That didn't work, because of a bug in Swarmlab.",
 		hang: "It wasn't responding any more, so the page ended it.",
 		crash: "It was busy when this page crashed or was closed, so it hasn't been started again.",
-		last: (clock: string, machine: string): string => `Your last action was at ${clock}${machine && ` on ${machine}`}.`,
+		last: (clock: string, machine: string): string => `The last action was at ${clock}${machine && ` on ${machine}`}.`,
 		text: 'If you go on from before it, you can still get the rest back. You can attach the recording to a bug report.',
 		before: 'Go on from before that action',
 		replay: 'Try again',
