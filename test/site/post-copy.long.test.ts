@@ -56,15 +56,9 @@ it("has all the code of the simulation, the panes, the diagrams and a post's pan
 	expect([...new Set(leftOut.map((source) => source.replace(/^.*src\//, '')))].sort()).toEqual([
 		'app/cluster/diagrams/frame/Still.svelte',
 		'app/cluster/diagrams/frame/still.ts',
-		...[
-			'Controls.svelte',
-			'Scrubber.svelte',
-			'keys.ts',
-			'output-lines.ts',
-			'player.svelte.ts',
-			'slow-runs.ts',
-			'texts.ts'
-		].map((name) => `app/cluster/film/${name}`)
+		...['Controls.svelte', 'Scrubber.svelte', 'keys.ts', 'output-lines.ts', 'texts.ts'].map(
+			(name) => `app/cluster/film/${name}`
+		)
 	]);
 });
 

@@ -243,8 +243,8 @@ export class Screen {
 	}
 
 	/** Sends keys to the machine, and scrolls the cursor into view. */
-	send(keys: string): void {
-		this.shared.listener.input(this.machine, keys);
+	send(keys: string, isOverdue = false): void {
+		this.shared.listener.input(this.machine, keys, isOverdue);
 		this.viewport.showCursor();
 	}
 

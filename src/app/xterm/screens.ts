@@ -9,7 +9,8 @@ import type { Mention, ClusterObject } from './mention.ts';
 import type { ViewportState, ScrollDirection } from './scrolling/viewport-state.ts';
 
 export interface ScreenListener {
-	input(machine: string, text: string): void;
+	/** @param isOverdue true for a command that was entered while the page was loading */
+	input(machine: string, text: string, isOverdue?: boolean): void;
 	resized(machine: string, columns: number, rows: number): void;
 	/** Called when `length` characters of output have been rendered. */
 	drawn(machine: string, length: number): void;
@@ -108,7 +109,7 @@ export class Screens {
 	/** Sends input that was typed into the placeholder terminal. */
 	receive(machine: string, { text, pasted }: TypedInput): void {
 		if (pasted !== undefined) this.listener.pasted(machine, pasted);
-		this.whenLoaded((live) => live.of(machine).send(text));
+		this.whenLoaded((live) => live.of(machine).send(text, text.includes('\r')));
 	}
 
 	scroll(machine: string, direction: ScrollDirection): void {

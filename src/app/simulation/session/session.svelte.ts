@@ -7,7 +7,6 @@ import type { SaveFailure } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
 import { puzzleIn } from '../../../core/world/puzzle.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { hasEarlyCommand } from '../../xterm/early/take-over.ts';
 import type { ScreenAppearance } from '../../xterm/screens.ts';
 import { reportActivity, watchActivity } from '../../ui/dom/user-activity.ts';
 import { Cancelled, withCancellation } from '../worker-client/cancellation.ts';
@@ -186,10 +185,10 @@ export class Session {
 		this.terminals = new Terminals(
 			facts,
 			{
-				input: (machine, text) => {
+				input: (machine, text, isOverdue) => {
 					// Cancel any queued command when the user types, because it would be inserted into the middle of their line.
 					if (text !== '\r') delete this.notes.queued[machine];
-					this.input(machine, text);
+					this.input(machine, text, isOverdue);
 				},
 				resized: (machine, columns, rows) => this.resize(machine, columns, rows),
 				drawn: (machine, length) => source.send({ type: 'ack', machine, length }),
@@ -454,14 +453,14 @@ export class Session {
 		return shape?.machines.find(({ name }) => name === machine)?.role ?? 'worker';
 	}
 
-	input(machine: string, text: string): void {
+	input(machine: string, text: string, isOverdue = false): void {
 		// Save the editor's drafts first, so that commands see the files as the editor shows them.
 		const saving = this.files.save();
 		if (saving) void saving.then(() => this.type(machine, text));
-		else this.type(machine, text);
+		else this.type(machine, text, isOverdue);
 	}
 
-	private type(machine: string, text: string): void {
+	private type(machine: string, text: string, isOverdue = false): void {
 		if (this.preview && !this.stopped) {
 			(this.preview.keys ??= []).push({ machine, text });
 			return this.changed();
@@ -485,7 +484,6 @@ export class Session {
 		this.time.clearRedo();
 		// Ctrl+C and Ctrl+U clear the line, including any command that the lesson has typed there.
 		if (/[\x03\x15]/.test(text) && this.notes.typed?.machine === machine) this.notes.typed = undefined;
-		const isOverdue = text.includes('\r') && hasEarlyCommand();
 		this.source.send({ type: 'input', machine, text, ...(isOverdue && { isOverdue }) });
 		this.recorded?.type(machine, text);
 		this.changed();

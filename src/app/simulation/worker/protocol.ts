@@ -17,7 +17,7 @@ import type { Waits } from '../../../core/lesson/guide/waits.ts';
 /** Page → worker. */
 export type ToWorker =
 	/** `isOverdue` marks a command that was entered while the page was loading. */
-	| { type: 'input'; machine: string; text: string; isOverdue?: true }
+	| { type: 'input'; machine: string; text: string; isOverdue?: boolean }
 	| { type: 'resize'; machine: string; columns: number; rows: number }
 	/** Acknowledges that the terminal has rendered `length` characters of output. */
 	| { type: 'ack'; machine: string; length: number };
