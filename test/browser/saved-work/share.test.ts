@@ -158,7 +158,7 @@ describe('a link to a session', () => {
 			['one other letter', data.slice(0, 60) + (data[60] === 'A' ? 'B' : 'A') + data.slice(61), share.damaged],
 			['nothing', '', share.damaged],
 			['too large', await writeLink(' '.repeat(5e6)), share.large(4)],
-			['newer', data.replace(/^\d+/, '7'), share.newer('7')],
+			['newer', data.replace(/^\d+/, '8'), share.newer('8')],
 			[
 				'of a lesson that is gone',
 				await writeLink(packSession({ ...shared, recording }, true)),
