@@ -21,6 +21,8 @@ describe('the sandbox', () => {
 		const mark = page.locator('.focus [data-machine=wrk2]').first();
 		await mark.click();
 		await page.locator('[role=menu]').waitFor();
+		// The first row is "What if…?".
+		await page.keyboard.press('ArrowDown');
 		await page.keyboard.press('ArrowDown');
 		expect(await page.locator('.menu .foot').textContent()).toContain('fault stop wrk2');
 		await page.keyboard.press('s');
