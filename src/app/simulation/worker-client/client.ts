@@ -52,15 +52,37 @@ export function startWorker(
 	};
 }
 
+/** How long a tool's worker waits for another tool, in ms. One that follows at once finds the simulation compiled. */
+const LINGER_MS = 100;
+
+interface ToolWorker {
+	client: WorkerClient;
+	failure: Promise<never>;
+}
+
+const idle = new Set<ToolWorker>();
+
+function startToolWorker(): ToolWorker {
+	let fail: (error: Error) => void;
+	const failure = new Promise<never>((_, reject) => (fail = reject));
+	const onFailure = (message: string): void => fail(new Error(message));
+	return { client: startWorker(() => {}, onFailure), failure };
+}
+
 /** Runs a function from worker/tools/tools.ts in a temporary worker. */
-export const useTool: Caller<Tools> = (name, ...args) =>
-	new Promise((resolve, reject) => {
-		const worker = startWorker(
-			() => {},
-			(message) => reject(new Error(message))
-		);
-		worker
-			.use(name, ...args)
-			.then(resolve, reject)
-			.finally(() => worker.close());
-	});
+export const useTool: Caller<Tools> = async (name, ...args) => {
+	const [worker = startToolWorker()] = idle;
+	const { client, failure } = worker;
+	idle.delete(worker);
+	try {
+		const result = await Promise.race([client.use(name, ...args), failure]);
+		// A copy, so that this timer can't close the worker during a later wait.
+		const waiting = { ...worker };
+		idle.add(waiting);
+		setTimeout(() => idle.delete(waiting) && client.close(), LINGER_MS);
+		return result;
+	} catch (error) {
+		client.close();
+		throw error;
+	}
+};
