@@ -53,7 +53,10 @@ export async function sandboxWaits(
 	await sender.goto(`${site.origin}/#/sandbox`);
 	await openRecording(sender, box.world.recording());
 	await sender.waitForTimeout(READING_MS);
-	await sender.locator(`.focus [data-machine=${host}]`).first().click({ position: { x: 12, y: 12 } });
+	await sender
+		.locator(`.focus [data-machine=${host}]`)
+		.first()
+		.click({ position: { x: 12, y: 12 } });
 	await sender.getByRole('menuitem', { name: breaking.whatIf.open }).click();
 	await time(
 		'"What if?"',
