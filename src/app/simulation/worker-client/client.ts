@@ -70,19 +70,23 @@ function startToolWorker(): ToolWorker {
 }
 
 /** Runs a function from worker/tools/tools.ts in a temporary worker. */
-export const useTool: Caller<Tools> = async (name, ...args) => {
-	const [worker = startToolWorker()] = idle;
-	const { client, failure } = worker;
-	idle.delete(worker);
-	try {
-		const result = await Promise.race([client.use(name, ...args), failure]);
-		// A copy, so that this timer can't close the worker during a later wait.
-		const waiting = { ...worker };
-		idle.add(waiting);
-		setTimeout(() => idle.delete(waiting) && client.close(), LINGER_MS);
-		return result;
-	} catch (error) {
-		client.close();
-		throw error;
-	}
-};
+export const useTool: Caller<Tools> = (name, ...args) =>
+	new Promise((resolve, reject) => {
+		const [worker = startToolWorker()] = idle;
+		idle.delete(worker);
+		const result = worker.client.use(name, ...args);
+		// The worker is idle before the caller hears of the result, because the caller may use the next tool at once.
+		Promise.race([result, worker.failure]).then(
+			() => {
+				// A copy, so that this timer can't close the worker during a later wait.
+				const waiting = { ...worker };
+				idle.add(waiting);
+				setTimeout(() => idle.delete(waiting) && worker.client.close(), LINGER_MS);
+				void result.then(resolve);
+			},
+			(error: Error) => {
+				worker.client.close();
+				reject(error);
+			}
+		);
+	});
