@@ -52,41 +52,15 @@ export function startWorker(
 	};
 }
 
-/** How long a tool's worker waits for another tool, in ms. One that follows at once finds the simulation compiled. */
-const LINGER_MS = 100;
-
-interface ToolWorker {
-	client: WorkerClient;
-	failure: Promise<never>;
-}
-
-const idle = new Set<ToolWorker>();
-
-function startToolWorker(): ToolWorker {
-	let fail: (error: Error) => void;
-	const failure = new Promise<never>((_, reject) => (fail = reject));
-	const onFailure = (message: string): void => fail(new Error(message));
-	return { client: startWorker(() => {}, onFailure), failure };
-}
-
 /** Runs a function from worker/tools/tools.ts in a temporary worker. */
 export const useTool: Caller<Tools> = (name, ...args) =>
 	new Promise((resolve, reject) => {
-		const [worker = startToolWorker()] = idle;
-		idle.delete(worker);
-		const result = worker.client.use(name, ...args);
-		// The worker is idle before the caller hears of the result, because the caller may use the next tool at once.
-		Promise.race([result, worker.failure]).then(
-			() => {
-				// A copy, so that this timer can't close the worker during a later wait.
-				const waiting = { ...worker };
-				idle.add(waiting);
-				setTimeout(() => idle.delete(waiting) && worker.client.close(), LINGER_MS);
-				void result.then(resolve);
-			},
-			(error: Error) => {
-				worker.client.close();
-				reject(error);
-			}
+		const worker = startWorker(
+			() => {},
+			(message) => reject(new Error(message))
 		);
+		worker
+			.use(name, ...args)
+			.then(resolve, reject)
+			.finally(() => worker.close());
 	});
