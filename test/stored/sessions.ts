@@ -10,6 +10,8 @@ import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { attachRunner } from '../../src/core/lesson/run/attach-runner.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { takeSnapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
+import { PuzzleCopy, unsolved } from '../../src/core/sandbox/puzzle-copy.ts';
+import { puzzleIn } from '../../src/core/world/puzzle.ts';
 import { COURSE, courseLesson } from '../course/course.ts';
 import { summaryOf, type Probe, type Session } from './summary.ts';
 
@@ -33,7 +35,7 @@ export async function openLink(link: string): Promise<SharedSession> {
 
 /** Replays a session and its other branches, and checks what they restore. Returns the hash at the recording's end. */
 export function expectSession({ recording, branches }: BranchedRecording, expected: Session): string {
-	const { variantSays, typed, probes = [], branches: otherBranches = [], ...facts } = expected;
+	const { variantSays, typed, puzzle, probes = [], branches: otherBranches = [], ...facts } = expected;
 	const lesson = recording.lesson ? variant(recording.lesson, recording.seed) : undefined;
 	// The page only resumes a session that fits its lesson.
 	if (lesson) expect(matchesLesson(recording, lesson)).toBe(true);
@@ -53,6 +55,7 @@ export function expectSession({ recording, branches }: BranchedRecording, expect
 	if (typed)
 		expect(recording.inputs.map((input) => (input.type === 'key' ? input.data : '')).join('')).toContain(typed);
 	for (const probe of probes) expectProbe(world, probe);
+	if (puzzle) expectPuzzle(world, puzzle);
 
 	if (!expected.branches) return hash;
 	expect(branches?.others).toHaveLength(otherBranches.length);
@@ -61,6 +64,15 @@ export function expectSession({ recording, branches }: BranchedRecording, expect
 		expectSession({ recording: branch }, otherBranches[i]!);
 	}
 	return hash;
+}
+
+function expectPuzzle(world: World, { symptom, wrong, fix }: NonNullable<Session['puzzle']>): void {
+	const test = (): string[] =>
+		new PuzzleCopy(unsolved(world.recording())).testFix(world.recording()).flatMap((one) => one?.kind ?? []);
+	expect(puzzleIn(world.inputs)?.symptom).toBe(symptom);
+	expect(test()).toEqual(wrong);
+	runToEnd(world, 'mgr1', fix);
+	expect(test()).toEqual([]);
 }
 
 function expectProbe(world: World, [machine, command, output]: Probe): void {

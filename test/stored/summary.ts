@@ -25,6 +25,8 @@ export interface Session extends Partial<Summary> {
 	/** The number of inputs. */
 	inputs?: number;
 	probes?: Probe[];
+	/** A puzzle's sentence, what's wrong with each of its goals, and a command on mgr1 that solves it. */
+	puzzle?: { symptom: string; wrong: string[]; fix: string };
 	/** The other branches. */
 	branches?: Session[];
 }

@@ -7,6 +7,7 @@ import type { Forecast } from '../../core/lesson/guide/step-diagnosis.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { isFinished } from '../../core/lesson/run/step-state.ts';
 import { OBSTACLES } from '../simulation/autoplay/lazy.ts';
+import { firstCommand } from '../simulation/session/first-command.svelte.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 
 export interface LessonPosition {
@@ -48,7 +49,7 @@ export class StepHelp {
 		if (isFinished(lesson, step, session.facts.presentLesson)) return undefined;
 		const facts = { ...presentFacts(session), events: session.facts.past.events };
 		const hasActed = facts.timeline.commands + facts.timeline.faults > 0 || facts.lessonState?.steps[step]?.attempts;
-		const obstacles = hasActed && OBSTACLES.current;
+		const obstacles = hasActed && !firstCommand.isAwaitedIn(session) && OBSTACLES.current;
 		if (!obstacles) return undefined;
 		return { session, obstacles, forecasts: obstacles.forecastsOf(session), where: [lesson, step, facts] as const };
 	});

@@ -2,6 +2,8 @@ export const FONT =
 	'"IBM Plex Mono", ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", "Sarasa Mono SC", "Noto Sans Mono CJK SC", monospace';
 /** At 12.5 px a cell of the bundled font is exactly 7.5 px wide. */
 export const FONT_SIZE = 12.5;
+/** The size of a terminal's cell, as a multiple of the font size. */
+export const CELL = { width: 0.6, height: 1.44 };
 
 const FACES = [`400 ${FONT_SIZE}px "IBM Plex Mono"`, `600 ${FONT_SIZE}px "IBM Plex Mono"`];
 

@@ -7,7 +7,7 @@ import { cursorRow, lastOutput, linesFrom } from './buffer-lines.ts';
 import { findToken } from './tokens.ts';
 import { countLines, textToCopy } from './copied-text.ts';
 import { EditedLines } from './edited-line.ts';
-import { FONT, FONT_SIZE } from './font.ts';
+import { CELL, FONT, FONT_SIZE } from './font.ts';
 import { linksIn } from './links.ts';
 import { LocalEcho } from './local-echo.ts';
 import { handleKeys } from './screen-keys.ts';
@@ -22,8 +22,8 @@ import { LOOK_BACK, SCROLLBAR, Viewport } from './scrolling/viewport.ts';
 const SCROLLBACK = 5000;
 /** How long the shell gets to answer a key before the command line is announced, in real ms. */
 const ECHO_MS = 200;
-/** A character's width as a fraction of the font size, and the pixels beside a terminal that fills the window. */
-const ESTIMATE = { cell: 0.6, margins: 40 };
+/** The pixels beside a terminal that fills the window. */
+const MARGINS = 40;
 /**
  * Maximum characters of screen text to save per terminal. Browser storage is limited, and also holds the recordings.
  */
@@ -74,9 +74,7 @@ export class Screen {
 		this.viewport = new Viewport(terminal);
 		this.writer = new SizedWriter(terminal);
 		// Replayed notes arrive before the terminal is measured, so start with what fits in the window.
-		this.writer.noteColumns = Math.floor(
-			(innerWidth - ESTIMATE.margins) / (FONT_SIZE * shared.look.scale * ESTIMATE.cell)
-		);
+		this.writer.noteColumns = Math.floor((innerWidth - MARGINS) / (FONT_SIZE * shared.look.scale * CELL.width));
 		this.echo = new LocalEcho(terminal);
 		this.edited = new EditedLines(terminal);
 		terminal.registerLinkProvider({ provideLinks: (row, callback) => callback(linksIn(terminal, row, listener)) });
@@ -243,8 +241,8 @@ export class Screen {
 	}
 
 	/** Sends keys to the machine, and scrolls the cursor into view. */
-	send(keys: string, isOverdue = false): void {
-		this.shared.listener.input(this.machine, keys, isOverdue);
+	private send(keys: string): void {
+		this.shared.listener.input(this.machine, keys);
 		this.viewport.showCursor();
 	}
 

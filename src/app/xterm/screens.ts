@@ -1,5 +1,6 @@
 import '@xterm/xterm/css/xterm.css';
 import type { Language } from '../../core/locale/languages.ts';
+import { CELL, FONT_SIZE } from './font.ts';
 import { TERMINAL } from './lazy.ts';
 import type { Token } from './tokens.ts';
 import type { TypedInput } from './early/early-terminal.ts';
@@ -109,7 +110,14 @@ export class Screens {
 	/** Sends input that was typed into the placeholder terminal. */
 	receive(machine: string, { text, pasted }: TypedInput): void {
 		if (pasted !== undefined) this.listener.pasted(machine, pasted);
-		this.whenLoaded((live) => live.of(machine).send(text, text.includes('\r')));
+		this.listener.input(machine, text, text.includes('\r'));
+	}
+
+	/** Tells a machine roughly how large its terminal will be. The terminal corrects that when it opens. */
+	estimateSize(machine: string, { clientWidth, clientHeight }: HTMLElement): void {
+		const size = FONT_SIZE * this.look.scale;
+		const [columns, rows] = [clientWidth / (size * CELL.width), clientHeight / (size * CELL.height)];
+		if (columns >= 2 && rows >= 1) this.listener.resized(machine, Math.floor(columns), Math.floor(rows));
 	}
 
 	scroll(machine: string, direction: ScrollDirection): void {

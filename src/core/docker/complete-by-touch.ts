@@ -15,7 +15,7 @@ export interface Surroundings {
 	managerAddresses: readonly string[];
 	/** The words of earlier docker commands, newest first. */
 	earlier: readonly (readonly string[])[];
-	/** The words of the commands that a lesson's step shows. An option that its text names has no command before it. */
+	/** The words of each command that a lesson's step shows. An option that the text names on its own is a list of one. */
 	shown: readonly (readonly string[])[];
 }
 

@@ -1,11 +1,9 @@
 // Tries a puzzle's goals on a copy. The sender's list and the solver's verdict both come from here.
 import { takeSnapshot } from '../lesson/snapshot/snapshot.ts';
 import { STREAMS_MAX } from '../world/outside/visitors-args.ts';
-import { puzzleIn, type PuzzleGoal } from '../world/puzzle.ts';
-import type { Recording } from '../world/recording.ts';
-import { World } from '../world/world.ts';
-import { checkOf, type GoalCheck, type Shortfall } from './goal-check.ts';
-import { probePorts } from './probe-ports.ts';
+import type { PuzzleGoal } from '../world/puzzle.ts';
+import type { World } from '../world/world.ts';
+import type { GoalCheck, Shortfall } from './goal-check.ts';
 import { Traffic } from './traffic.ts';
 
 export interface WatchedGoal {
@@ -15,8 +13,6 @@ export interface WatchedGoal {
 
 /** How long a goal has to stay true, in virtual ms. It's longer than Swarm takes to notice a lost node. */
 export const HOLD_MS = 30_000;
-/** How long a fix has to take effect and hold, in virtual ms. */
-const FIX_MS = 180_000;
 const POLL_MS = 1000;
 /** A port is judged by its visits in this many virtual ms, which is longer than a visitor waits. */
 const RECENT_MS = 5000;
@@ -57,24 +53,4 @@ export function tryGoals(
 		const isUpdating = Object.values(now.services).some(({ update }) => /^(updating|rollback_started)$/.test(update));
 		if (sim.now >= end || (!isUpdating && shortfalls.every((one) => !one))) return shortfalls;
 	}
-}
-
-/** Replays a puzzle with what has been done in it, and returns what's wrong with each of its goals. */
-export function checkFix(recording: Recording): (Shortfall | undefined)[] {
-	const { goals } = puzzleIn(recording.inputs)!;
-	const world = new World(recording);
-	const checks = new Map<PuzzleGoal, GoalCheck>();
-	for (const goal of goals.toSorted((a, b) => a.workedAt - b.workedAt)) {
-		world.sim.runUntil(Math.max(world.sim.now, goal.workedAt));
-		checks.set(goal, checkOf(goal, world, takeSnapshot(world.view)));
-	}
-	world.sim.runUntil(recording.end);
-	return tryGoals(
-		world,
-		goals.map((goal) => ({ goal, check: checks.get(goal)! })),
-		FIX_MS,
-		new Map(
-			goals.flatMap((goal) => (goal.kind === 'port' ? [...probePorts(recording, goal.workedAt, [goal.port])] : []))
-		)
-	);
 }

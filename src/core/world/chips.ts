@@ -15,7 +15,7 @@ export interface ChipRequest {
 	line: string;
 	/** The command lines that the user has run on any machine, oldest first. */
 	earlier: readonly string[];
-	/** The command lines and single options that the user can read in a lesson's step. Their words come early. */
+	/** The command lines and single options that the user can read in a lesson's step. Their words are offered first. */
 	shown?: readonly string[];
 }
 

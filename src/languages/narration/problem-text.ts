@@ -12,7 +12,7 @@ export function quote(text: string): string {
 
 type Entered = Pick<UserInput, 'text' | 't'>;
 
-/** The timeline's entries are compared again after every command, so each is only quoted once. */
+/** Caches each input's quote, because the whole timeline is searched again after every command. */
 const quotes = new WeakMap<Entered, string>();
 
 function quoteOnce(input: Entered): string {

@@ -5,7 +5,7 @@ import { lastUndoableAction } from '../../../src/core/lesson/guide/undoable-acti
 import { playNow } from '../../../src/core/lesson/run/player.ts';
 import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
 import { draftPuzzle } from '../../../src/core/sandbox/draft-puzzle.ts';
-import { checkFix } from '../../../src/core/sandbox/try-goals.ts';
+import { PuzzleCopy, unsolved } from '../../../src/core/sandbox/puzzle-copy.ts';
 import { withPuzzle } from '../../../src/core/sandbox/with-puzzle.ts';
 import { readRecording, type Recording } from '../../../src/core/world/recording.ts';
 import { puzzle as texts } from '../../../src/languages/en/puzzle.ts';
@@ -34,7 +34,8 @@ function attempt(puzzle: Recording, ...lines: string[]): (string | undefined)[] 
 		const [, node = 'mgr1', text] = /^(?:(\w+)\$ )?(.*)$/.exec(line)!;
 		playNow(new WorldMachines(world).run({ node, text: text! }));
 	}
-	return checkFix(world.recording()).map((one) => one?.kind);
+	const fixed = world.recording();
+	return new PuzzleCopy(unsolved(fixed)).testFix(fixed).map((one) => one?.kind);
 }
 
 test('a working swarm has no goals, and neither has what heals by itself', () => {

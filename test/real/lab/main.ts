@@ -4,12 +4,14 @@
 //   npm run lab -- PROGRAM.ts [ARGUMENT…]
 // They run on this computer, in network namespaces (test/real/lab). That takes root, and Debian's docker.io, which the lab installs.
 // With --vm as the first argument, they run on an emulated kernel, which has IPVS and systemd (test/real/lab/vm).
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { providePrograms } from '../../support/install/apt-install.ts';
 import { provideDockerClient } from '../../support/install/docker-client.ts';
+import { emulateMesh } from './mesh.ts';
 
 const folder = resolve(process.env['SWARMLAB_LAB'] ?? 'test/real/lab/lab.sh', '..');
 const words = process.argv.slice(2);
@@ -41,8 +43,8 @@ const problem = whyNot();
 if (problem !== '') process.exit(notTested(problem));
 const home = mkdtempSync(join(tmpdir(), 'swarmlab-lab-'));
 const env = { ...process.env, LABDIR: home };
-const run = (program: string, ...argv: string[]): number =>
-	spawnSync(program, argv, { stdio: 'inherit', env }).status ?? 1;
+const run = async (program: string, ...argv: string[]): Promise<number> =>
+	((await once(spawn(program, argv, { stdio: 'inherit', env }), 'close'))[0] as number | null) ?? 1;
 // Ctrl-C and `timeout` end the children; the lab still has to be taken down.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
 const lessons = words.length > 0 ? words : ['lessons/deep-dive-services'];
@@ -51,10 +53,13 @@ const argv = program
 	: ['src/cli/swarmlab.mjs', 'lesson', 'test', '--real', '--lab', name, ...lessons];
 let code: number;
 try {
-	if (run(join(folder, 'start'), name, mode) === 0) code = run(process.execPath, ...argv);
-	else code = notTested("the lab's engines didn't start on this computer");
+	if ((await run(join(folder, 'start'), name, mode)) === 0) {
+		// Lessons have visitors. A program decides for itself, because the mesh's rules would disturb a firewall's.
+		if (!program && mode !== '--vm') emulateMesh(join(home, name));
+		code = await run(process.execPath, ...argv);
+	} else code = notTested("the lab's engines didn't start on this computer");
 } finally {
-	run(join(folder, 'lab.sh'), name, 'down');
+	await run(join(folder, 'lab.sh'), name, 'down');
 	rmSync(home, { recursive: true, force: true });
 }
 process.exit(code);

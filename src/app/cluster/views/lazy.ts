@@ -2,11 +2,11 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../settings/texts.ts';
-import { firstCommand } from './first-command.svelte.ts';
+import { firstCommand } from '../../simulation/session/first-command.svelte.ts';
 
 /** The lazily loaded diagrams, explanation line and time bar. */
 export const CLUSTER_VIEWS = new Lazy(async () => {
-	await firstCommand.loaded;
+	await firstCommand.answered;
 	return import('./cluster-views.ts');
 });
 export type ClusterViews = NonNullable<typeof CLUSTER_VIEWS.loaded>;
@@ -16,12 +16,11 @@ export const VIEWPOINTS = new Lazy(() => import('./viewpoints.ts'));
 
 /**
  * Returns the cluster's view components, or undefined until they and their texts have loaded. Loading starts only after
- * the first prompt and any early command have their code.
+ * the first prompt, and after the answer to any early command.
  */
 export function viewsFor(session: Session | undefined, language: Language): ClusterViews | undefined {
 	if (!session || (!CLUSTER_VIEWS.loaded && session.phase !== 'live' && !session.stopped)) return undefined;
-	const phase = firstCommand.phaseIn(session.facts);
-	if (phase === 'loading') return undefined;
+	if (firstCommand.isAwaitedIn(session)) return undefined;
 	const [views, texts] = [CLUSTER_VIEWS.current, LAZY_CLUSTER_TEXTS[language].current];
-	return phase === 'over' ? texts && views : undefined;
+	return texts && views;
 }

@@ -3,7 +3,6 @@ import { withPuzzle } from '../../../core/sandbox/with-puzzle.ts';
 import type { PuzzleGoal } from '../../../core/world/puzzle.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { useTool } from '../../simulation/worker-client/client.ts';
 import { linkTo } from '../../work/links/make-link.ts';
 import type { SharedCopy } from './shared-copy.svelte.ts';
 
@@ -53,7 +52,7 @@ export class PuzzleForm {
 	private async search(result: SharedCopy['result']): Promise<void> {
 		this.draft = undefined;
 		const cleaned = await result;
-		const draft = await useTool('draftPuzzle', cleaned.recording);
+		const draft = await this.shared.worker.use('draftPuzzle', cleaned.recording);
 		if (result !== this.shared.result) return;
 		// A goal about a node would name the place of the damage.
 		const symptoms = draft.goals.filter(({ kind }) => kind !== 'node');

@@ -1,5 +1,6 @@
 import type { OwnValue } from '../../../core/cleaning/clean.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
+import { ToolWorker } from '../../simulation/worker-client/client.ts';
 import { Agreement } from '../../work/cleaning/agreement.ts';
 import { cleanCopy, type CleanedCopy } from '../../work/cleaning/clean-session.ts';
 import { copyForLink, type LinkCopy } from '../../work/links/make-link.ts';
@@ -20,11 +21,15 @@ export class SharedCopy {
 	/** The result for the latest choice. */
 	result = $state.raw() as Promise<CleanedCopy<LinkCopy>>;
 	readonly agreement: Agreement;
+	/** The worker that has cleaned the copy. It lasts as long as the menu, for whatever else replays the session. */
+	readonly worker = new ToolWorker();
 	private readonly copy: Promise<LinkCopy>;
 
+	/** Create it during component initialisation. */
 	constructor(private readonly session: Session) {
 		this.agreement = agreements.get(session) ?? new Agreement();
 		agreements.set(session, this.agreement);
+		$effect(() => this.worker.hold());
 		this.copy = copyForLink(session);
 		this.clean();
 	}
@@ -49,7 +54,7 @@ export class SharedCopy {
 		const kept = [...this.agreement.kept];
 		this.kept = new Set(kept);
 		this.undecided = [];
-		const result = this.copy.then((copy) => cleanCopy(this.session, copy, kept));
+		const result = this.copy.then((copy) => cleanCopy(this.session, copy, kept, this.worker));
 		this.result = result;
 		result.then(
 			(cleaned) => {

@@ -6,7 +6,7 @@
 	import { getAbortSignal, untrack, type Snippet } from 'svelte';
 	import { TERMINAL } from '../../xterm/lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { takeOver } from '../../xterm/early/take-over.ts';
+	import { runEarlyCommand, takeOver } from '../../xterm/early/take-over.ts';
 	import { hasTerminalFont, loadTerminalFont } from '../../xterm/font.ts';
 	import type { ViewportState } from '../../xterm/scrolling/viewport-state.ts';
 	import { useSettings } from '../../settings/settings.svelte.ts';
@@ -46,7 +46,10 @@
 	});
 
 	$effect(() => {
-		if (isShown && session.phase === 'live') untrack(() => takeOver(machine, session.terminals.screens));
+		if (session.phase !== 'live') return;
+		const { screens } = session.terminals;
+		if (isShown) untrack(() => takeOver(machine, screens));
+		else untrack(() => runEarlyCommand(machine, screens, place));
 	});
 
 	let sight = $state.raw<ViewportState | undefined>();

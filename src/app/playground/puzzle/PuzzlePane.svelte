@@ -39,6 +39,8 @@
 	let own = $derived(learnerActionRows(session.facts.present.cluster, session.inputs, arrival, Infinity));
 	let statusLine = $state<HTMLElement>();
 
+	$effect(() => check.keepReady());
+
 	/** Runs what a button does, and keeps the focus in the pane if that removes the button. */
 	async function press(action: () => unknown): Promise<void> {
 		const button = document.activeElement;

@@ -241,7 +241,8 @@ export class Terminals {
 	private checkPaste(machine: string, text: string): void {
 		const line = this.lines[machine];
 		this.pasted = text.replace(/\r\n?/g, '\n').replace(/\n$/, '');
-		if (line?.isCommand || (line && this.running(machine))) this.checkPunctuation(machine, text);
+		// Without a line or a program, the first prompt hasn't been drawn yet.
+		if (this.running(machine) ? line : (line?.isCommand ?? true)) this.checkPunctuation(machine, text);
 	}
 
 	private setLine(machine: string, line: EditedLine | undefined): void {

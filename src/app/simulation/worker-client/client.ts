@@ -52,15 +52,52 @@ export function startWorker(
 	};
 }
 
-/** Runs a function from worker/tools/tools.ts in a temporary worker. */
-export const useTool: Caller<Tools> = (name, ...args) =>
-	new Promise((resolve, reject) => {
-		const worker = startWorker(
+/**
+ * Runs the functions of worker/tools/tools.ts in a worker that ends when it's no longer in use. Starting a worker and
+ * warming up its code take longer than most tools, so hold it between calls that follow each other.
+ */
+export class ToolWorker {
+	private started: { client: WorkerClient; failed: Promise<never> } | undefined;
+	private holds = 0;
+
+	readonly use: Caller<Tools> = (name, ...args) => this.run((client) => client.use(name, ...args)) as never;
+
+	/** Keeps the worker until the returned function is called. */
+	hold(): () => void {
+		this.holds++;
+		return () => {
+			if (--this.holds === 0) this.stop();
+		};
+	}
+
+	private async run(call: (client: WorkerClient) => Promise<unknown>): Promise<unknown> {
+		const release = this.hold();
+		try {
+			const { client, failed } = (this.started ??= this.start());
+			return await Promise.race([call(client), failed]);
+		} finally {
+			release();
+		}
+	}
+
+	private start(): NonNullable<ToolWorker['started']> {
+		let fail: (error: Error) => void;
+		const failed = new Promise<never>((_, reject) => (fail = reject));
+		const client = startWorker(
 			() => {},
-			(message) => reject(new Error(message))
+			(message) => {
+				this.stop();
+				fail(new Error(message));
+			}
 		);
-		worker
-			.use(name, ...args)
-			.then(resolve, reject)
-			.finally(() => worker.close());
-	});
+		return { client, failed };
+	}
+
+	private stop(): void {
+		this.started?.client.close();
+		this.started = undefined;
+	}
+}
+
+/** Runs one tool in a worker of its own. */
+export const useTool: Caller<Tools> = (name, ...args) => new ToolWorker().use(name, ...args);

@@ -3,7 +3,7 @@ import type { Recording } from '../../../core/world/recording.ts';
 import type { BranchedRecording } from '../../simulation/session/branched-recording.ts';
 import { commonPrefixLength, type SavedBranch, type SavedBranches } from '../../simulation/session/branches.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { useTool } from '../../simulation/worker-client/client.ts';
+import { ToolWorker } from '../../simulation/worker-client/client.ts';
 
 /** A session as it was at one time. */
 export interface SessionCopy extends BranchedRecording {
@@ -28,7 +28,8 @@ export async function copyOf(session: Session): Promise<SessionCopy> {
 export async function cleanCopy<Copy extends SessionCopy>(
 	session: Session,
 	copy: Copy,
-	kept: readonly string[]
+	kept: readonly string[],
+	worker = new ToolWorker()
 ): Promise<CleanedCopy<Copy>> {
 	const { recording, branches, hash } = copy;
 	const lesson = session.initial?.lesson;
@@ -39,7 +40,7 @@ export async function cleanCopy<Copy extends SessionCopy>(
 		stopsAt
 	}));
 	const all = [{ recording, lesson, needsHash: hash !== undefined }, ...others];
-	const cleaned = await useTool('cleanSessions', all, [...kept]);
+	const cleaned = await worker.use('cleanSessions', all, [...kept]);
 	const { recordings, traces, values, needed } = cleaned;
 	return {
 		...copy,

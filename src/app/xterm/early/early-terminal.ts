@@ -74,10 +74,15 @@ export class EarlyTerminal {
 		return `${this.screen.querySelector('b')!.textContent} ${this.line.first}`.trimEnd();
 	}
 
+	/** Removes and returns the input so far. */
+	takeTyped(): TypedInput[] {
+		return this.typed.splice(0);
+	}
+
 	/** Sends buffered and future input to the live terminal, and moves the focus there if the placeholder has it. */
 	handOver(successor: HandoverTarget): void {
 		this.successor = successor;
-		for (const typed of this.typed.splice(0)) successor.take(typed);
+		for (const typed of this.takeTyped()) successor.take(typed);
 		this.transferFocus();
 	}
 

@@ -61,6 +61,17 @@ export function dropEarlyPage(): void {
 	document.querySelector('.early-page')?.remove();
 }
 
+/**
+ * Runs a command that has been entered in the placeholder, so that the worker doesn't wait for xterm.js to open.
+ * @param container the element that the live terminal will fill
+ */
+export function runEarlyCommand(machine: string, screens: Screens, container: HTMLElement): void {
+	const early = findEarly();
+	if (early?.machine !== machine || !early.hasCommand || screens.isOpen(machine)) return;
+	screens.estimateSize(machine, container);
+	for (const typed of early.takeTyped()) screens.receive(machine, typed);
+}
+
 /** Replays the placeholder's input in the live terminal, and removes the placeholder once the input has been echoed. */
 export function takeOver(machine: string, screens: Screens): void {
 	const early = findEarly();

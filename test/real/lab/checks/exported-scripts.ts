@@ -15,8 +15,10 @@ import { connect, type RealSwarm } from '../../../../src/cli/real/connect.ts';
 import { causeFault } from '../../../../src/cli/real/faults.ts';
 import { Lab } from '../../../../src/cli/real/lab.ts';
 import { prepare } from '../../../../src/cli/real/prepare.ts';
+import { RealVisitors } from '../../../../src/cli/real/visitors.ts';
+import { emulateMesh } from '../mesh.ts';
 
-/** The default lessons. Their goals don't need the routing mesh, which doesn't work on a kernel without IPVS. */
+/** The default lessons. */
 const LESSONS = ['lessons/deep-dive-services', 'lessons/deep-dive-lock'];
 /** The delay before handling a script's command, so that the script's earlier output has time to arrive. */
 const ARRIVAL_MS = 50;
@@ -123,9 +125,11 @@ async function play(path: string, lab: Lab): Promise<boolean> {
 	const script = join(folder, `${basename(path)}.sh`);
 	if ((await main(['export', '--out', script, path])) !== 0) throw new Error(`${path} can't be exported`);
 	const swarm = await connect(await lab.prepare(lesson.cluster), { shell: lab.shell });
+	// A script has no visitors of its own.
+	const visitors = new RealVisitors(swarm);
 	try {
 		await prepare(swarm, { ...lesson.cluster, formed: false }, true);
-		const runner = new LessonRunner(swarm.sim, lesson, swarm.view);
+		const runner = new LessonRunner(swarm.sim, lesson, swarm.view, undefined, (order) => visitors.follow(order));
 		runner.canBeCopied = false;
 		const run = new ScriptRun(lab, swarm, runner, folder);
 		const began = Date.now();
@@ -146,12 +150,14 @@ async function play(path: string, lab: Lab): Promise<boolean> {
 		console.log(`\n${lines.join('\n')}\n`);
 		return lines.length === 1;
 	} finally {
+		visitors.follow({ type: 'off', site: undefined });
 		swarm.close();
 		rmSync(folder, { recursive: true, force: true });
 	}
 }
 
 const [name = '', ...given] = process.argv.slice(2);
+emulateMesh(join(process.env['LABDIR']!, name));
 const results: boolean[] = [];
 for (const path of given.length > 0 ? given : LESSONS) results.push(await play(path, new Lab(name)));
 process.exit(results.every(Boolean) ? 0 : 1);

@@ -92,6 +92,8 @@ const TOOLS = {
 		(await drillPictures()).rolloutPicture(run, service, stackText),
 	/** Lists the goals that a broken sandbox could have as a puzzle. */
 	draftPuzzle: async (recording: Recording) => (await puzzles()).draftPuzzle(recording),
+	/** Replays a puzzle's history in advance, for this worker's next `checkFix`. */
+	prepareFix: async (recording: Recording) => (await puzzles()).prepareFix(recording),
 	/** Returns what's still wrong with each of a puzzle's goals. */
 	checkFix: async (recording: Recording) => (await puzzles()).checkFix(recording),
 	/** Replays a learner's submitted recordings for grading. */

@@ -5,8 +5,8 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, openSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { emulateMesh } from '../../mesh.ts';
 import { equipper } from './machine.ts';
-import { followEngine } from './mesh.ts';
 
 const [lab = '', results = '', ...lessons] = process.argv.slice(2);
 const cache = resolve(process.env['SHOP_CACHE'] ?? 'node_modules/.cache/shop');
@@ -20,8 +20,8 @@ for (const node of ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2', 'wrk3']) {
 	const equip = equipper(folderOf(node), cache);
 	equip();
 	setInterval(equip, 500);
-	followEngine(folderOf(node), folderOf('mgr1'));
 }
+emulateMesh(join(process.env['LABDIR']!, lab));
 const test = spawn(
 	process.execPath,
 	['src/cli/swarmlab.mjs', 'lesson', 'test', '--real', '--json', '--lab', lab, ...lessons],

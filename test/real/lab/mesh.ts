@@ -4,9 +4,9 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Network } from '../../../../../src/core/api/wire/network.ts';
-import { hostEndpoint } from '../../../../../src/cli/real/endpoint.ts';
-import { EngineClient } from '../../../../../src/cli/real/engine-client.ts';
+import type { Network } from '../../../src/core/api/wire/network.ts';
+import { hostEndpoint } from '../../../src/cli/real/endpoint.ts';
+import { EngineClient } from '../../../src/cli/real/engine-client.ts';
 
 /** The ingress sandbox gets the first container address on docker_gwbridge. */
 const SANDBOX = '172.18.0.2';
@@ -98,11 +98,11 @@ async function leavingTasks(manager: EngineClient): Promise<Set<string>> {
 }
 
 /**
- * Polls a machine's engine and updates its iptables rules until this process exits.
+ * Polls a machine's engine and updates its iptables rules in a loop.
  * @param folder the machine's folder in the lab
  * @param managerFolder the folder of a manager, which is asked for stopping tasks
  */
-export function followEngine(folder: string, managerFolder: string): void {
+function followEngine(folder: string, managerFolder: string): void {
 	const [client, manager] = [clientOf(folder), clientOf(managerFolder)];
 	const get = async <T>(path: string): Promise<T> => JSON.parse(await client.text('GET', path, undefined, 5000)) as T;
 	let installed = new Set<string>();
@@ -123,6 +123,12 @@ export function followEngine(folder: string, managerFolder: string): void {
 		installed = new Set(lines);
 	};
 	// Ignore errors: machines power off and networks disappear between two requests. The next round corrects the rules.
-	const again = (): void => void setTimeout(() => void update().then(again, again), 250);
+	const again = (): void => void setTimeout(() => void update().then(again, again), 250).unref();
 	again();
+}
+
+/** Makes a lab's published ports and virtual IPs carry traffic, for as long as this process runs. */
+export function emulateMesh(labFolder: string): void {
+	for (const node of ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2', 'wrk3'])
+		followEngine(join(labFolder, node), join(labFolder, 'mgr1'));
 }
