@@ -232,7 +232,9 @@ class Connection implements RealSwarm {
 	}
 
 	async run(machine: string, line: string, options: RunOptions = {}): Promise<ShellResult> {
-		this.engine(machine);
+		const engine = this.engine(machine);
+		// Docker may be back since the last poll, and goals compare that time with the command's.
+		if (!engine.isUp) await this.pollEngine(engine);
 		const end = this.commandStarted(machine, line);
 		const ended = await runLine(machine, line, (name, script) => this.shell(name, script), {
 			timeoutMs: COMMAND_MS * this.slowness,

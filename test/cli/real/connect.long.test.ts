@@ -85,6 +85,23 @@ test('detects a lost manager, a new leader and a lost quorum', async () => {
 	await expect.poll(() => takeSnapshot(swarm.view).swarm).toMatchObject({ quorum: true, reachable: 3 });
 });
 
+test('a command that follows a restart comes after it, even if no poll was in between', async () => {
+	const seldom = await connect([hostEndpoint(engines.host('wrk2'))], { everyMs: 600_000 });
+	const isUp = (view: RealSwarm['view']): boolean => takeSnapshot(view).machines['wrk2']!.up;
+	try {
+		await engines.fault('stop wrk2');
+		await expect.poll(() => isUp(seldom.view)).toBe(false);
+		await engines.fault('start wrk2');
+		await expect.poll(() => isUp(swarm.view) && isUp(engines.world.view)).toBe(true);
+		const types: string[] = [];
+		seldom.listen(({ type }) => ['machine', 'command'].includes(type) && types.push(type));
+		await seldom.run('wrk2', 'true');
+		expect(types).toEqual(['machine', 'command']);
+	} finally {
+		seldom.close();
+	}
+});
+
 test('one manager is enough to list all nodes, and unavailable details keep their defaults', async () => {
 	const alone = await connect([hostEndpoint(`boss=${engines.host('mgr1')}`)]);
 	try {
