@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, CDPSession, Page } from 'playwright';
 import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
 import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
 import { serveStatic } from '../static-site.ts';
 import { freshPage } from './fresh-page.ts';
 import { lessonOf } from './whole-lesson.ts';
@@ -90,6 +91,19 @@ export function hiddenCost(browser: Browser, dist: string): Promise<{ added: num
 		await sleep(150_000);
 		const cpu = 100 * (await cpuShare(system, 30_000));
 		return { added: ((await end()) - before) / 1000, cpu };
+	});
+}
+
+/** Returns how many seconds the first "Compare with a solution" takes in a lesson's step, counted from 1. */
+export function comparisonWait(browser: Browser, dist: string, id: string, step: number): Promise<number> {
+	return inLesson(browser, dist, id, async (page, system) => {
+		await page.evaluate((number) => window.swarmlab.goto(number), step);
+		await settle(page, system);
+		await page.getByRole('button', { name: en.step.stuck.title }).click();
+		await page.getByRole('menuitem', { name: en.goals.compare }).click();
+		const begun = performance.now();
+		await page.waitForSelector('#lesson .comparison li');
+		return (performance.now() - begun) / 1000;
 	});
 }
 

@@ -22,7 +22,7 @@ import type { TimeMachineCost } from './time-machine.ts';
 import { clockError, firstPrompt, interrupts, keyToGlyph, replacing } from './in-browser.ts';
 import { gradingCost, SUBMISSIONS, type GradingCost } from './grading.ts';
 import { loadTable, pageLoads } from './loads.ts';
-import { hiddenCost, sessionCost, type SessionCost } from './long-session.ts';
+import { comparisonWait, hiddenCost, sessionCost, type SessionCost } from './long-session.ts';
 import { otherVersion } from './other-version.ts';
 import { sandboxWaits, updateCosts, type SandboxSize } from './sandbox-waits.ts';
 import { fileSizes, type FileSize } from './sizes.ts';
@@ -47,6 +47,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'speed', text: "only measure an hour of visitors, and a jump to a lesson's last step" },
 	{ name: 'long', text: 'only measure lessons that have been open for 10 and 100 minutes, and a hidden tab' },
 	{ name: 'sandbox', text: 'only measure "What if?" and puzzles' },
+	{ name: 'compare', text: 'only measure "Compare with a solution" in the page' },
 	{ name: 'history', text: 'only measure a command after 30 and 300 updates of a service' },
 	{ name: 'answers', text: 'only measure how soon the first lesson answers' },
 	{
@@ -100,6 +101,7 @@ const IN_BROWSER: Record<string, (browser: Browser, sites: readonly string[], ti
 	speed: speedFigures,
 	replicas: replicasFigures,
 	sandbox: sandboxFigures,
+	compare: comparisonFigures,
 	history: historyFigures
 };
 
@@ -301,6 +303,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 			...(await speedFigures(browser, sites, options.count('loads', 5, 1))),
 			...(options.has('quick') ? [] : await longFigures(browser, sites)),
 			...(await sandboxFigures(browser, sites)),
+			...(await comparisonFigures(browser, sites)),
 			...(await historyFigures(browser, sites)),
 			...essayFigures(await essayCost(browser, dist)),
 			...drilled,
@@ -502,6 +505,15 @@ async function sandboxFigures(browser: Browser, [dist]: readonly string[]): Prom
 			});
 	site.close();
 	return figures;
+}
+
+async function comparisonFigures(browser: Browser, [dist]: readonly string[]): Promise<Figure[]> {
+	const early = await comparisonWait(browser, dist!, 'swarm-replicas', 1);
+	const late = await comparisonWait(browser, dist!, 'ship-updates', 5);
+	return [
+		{ what: 'compare with a solution, in step 1 of swarm-replicas', value: early, unit: 's', ...atMost(1, early) },
+		{ what: 'the same in step 5 of ship-updates', value: late, unit: 's' }
+	];
 }
 
 async function historyFigures(browser: Browser, [site, otherSite]: readonly string[]): Promise<Figure[]> {
