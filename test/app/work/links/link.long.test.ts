@@ -52,6 +52,12 @@ function typeLine(world: World, machine: string, line: string, rng: Rng): void {
 	press('\r');
 }
 
+/** Classic Swarm's background jobs log into a half-typed line, and a link only has the time of that line's last key. */
+function apartFromLogs(texts: ReadonlyMap<string, string>): unknown {
+	const log = /\x1b\[\d+m(?:INFO|ERRO).*\r\n/g;
+	return Object.fromEntries([...texts].map(([name, text]) => [name, [text.replace(log, ''), text.match(log)]]));
+}
+
 function shared(world: World, note = ''): SharedSession {
 	const recording = world.recording();
 	return {
@@ -147,7 +153,7 @@ describe('a link', () => {
 		hear(again.world, textsAgain);
 		again.world.sim.runUntil(opened.recording.end);
 		expect(again.world.sim.trace.hash()).toBe(session.hash);
-		expect(Object.fromEntries(textsAgain)).toEqual(Object.fromEntries(texts));
+		expect(apartFromLogs(textsAgain)).toEqual(apartFromLogs(texts));
 		expect(again.runner.state).toEqual(play.runner.state);
 	});
 
