@@ -82,6 +82,8 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 			// The script also polls while it waits. Only the commands that it echoes belong to the lesson.
 			if (!this.printed.endsWith(`\n${machine}$ ${text}\n`)) return await this.ask(machine, text);
 			this.commands++;
+			// The script may have seen a change before our last poll did, and goals compare its time with the command's.
+			await this.swarm.poll();
 			const ended = await this.swarm.run(machine, text);
 			process.stderr.write(ended.stderr);
 			return ended;
