@@ -42,14 +42,7 @@ export const LAZY_MODULES: ReadonlyMap<LazyModule, () => Promise<object>> = new 
 	entry(firstLists, () => import('../core/docker/commands/first-lists.ts')),
 	entry(serviceControl, () => import('../core/swarm/manager/controlapi/control-services.ts')),
 	entry(containerModule, () => import('../core/engine/container-code.ts')),
-	entry(allCommands, async () => {
-		// The service commands have a file of their own, which the browser would only request once it has the tree.
-		const [tree] = await Promise.all([
-			import('../core/docker/commands/tree.ts'),
-			import('../core/docker/commands/service/create.ts')
-		]);
-		return tree;
-	}),
+	entry(allCommands, () => import('../core/docker/commands/tree.ts')),
 	entry(allPrograms, () => import('../core/programs/all-programs.ts')),
 	entry(publicImages, () => import('../core/images/catalog/catalog.ts')),
 	entry(oldClient, () => import('../core/docker/v1.12/main.ts')),

@@ -36,6 +36,12 @@ test.each(lessons)('$id: no breakage is blamed on something else, and the langua
 	}
 });
 
+test("an earlier mistake gets the blame if the step's own command has only brought it to light", () => {
+	const lesson = lessonOf('access-mesh');
+	const index = lesson.steps.findIndex(({ id }) => id === 'away');
+	expect(breakStep(lesson, index, 1)).toMatchObject({ kind: 'reservation', verdict: 'named' });
+});
+
 test('95 % of the blocked steps name their cause', () => {
 	const blocked = outcomes.filter(({ verdict }) => verdict !== 'harmless');
 	const named = blocked.filter(({ verdict }) => verdict === 'named');

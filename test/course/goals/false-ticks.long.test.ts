@@ -22,6 +22,8 @@ const TRUE_ANYWAY = [
 	...['who, goal 1', 'reload, goal 1', 'reload, goal 2', 'address, goal 1', 'address, goal 2'].map(
 		(goal) => `swarm-mesh ${goal}: mistyped`
 	),
+	// The typo is in the format, so the containers are still listed.
+	"classic-swarm manage, goal 2: mistyped as `docker ps --format 'table {{.Names}}\\t{{.Image}}'x`",
 	// Docker refuses whichever service comes second.
 	'swarm-mesh share, goal 1: first',
 	// nc has scanned the other ports by the time it gets to the mistyped one.

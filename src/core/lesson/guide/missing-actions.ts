@@ -25,16 +25,26 @@ export const ENVIRONMENT = /^\s*(?:export|cd|unset|alias|source)\b/;
  */
 export function missingActions(step: Step, { commands, faults }: StepActivity): readonly Action[] {
 	const solution = solutionOf(step);
-	const ran = commands.filter(({ code }) => code === 0 || code === undefined);
+	const ran = [...commands];
+	const failing = step.blocks.flatMap((block) =>
+		block.type === 'command' && block.isMeantToFail ? block.command : []
+	);
 	const pressed = faults.flatMap(singleFaults);
 	const take = (list: unknown[], at: number): boolean => at >= 0 && list.splice(at, 1).length > 0;
 	const first = solution.findIndex((action) => {
 		if (action.type === 'wait') return false;
 		if (action.type === 'change') return true;
 		if (action.type === 'fault') return !singleFaults(action.text).every((one) => take(pressed, pressed.indexOf(one)));
+		const isThis = (machine: string, line: string): boolean =>
+			machine === action.node && isSameCommand(line, action.text);
+		// A command that's meant to fail can still have an effect, such as a paused update, so it mustn't run twice.
+		const mayFail = take(
+			failing,
+			failing.findIndex(({ node, text }) => isThis(node, text))
+		);
 		return !take(
 			ran,
-			ran.findIndex(({ machine, line }) => machine === action.node && isSameCommand(line, action.text))
+			ran.findIndex(({ machine, line, code }) => (mayFail || !code) && isThis(machine, line))
 		);
 	});
 	return first < 0 ? [] : solution.slice(first);

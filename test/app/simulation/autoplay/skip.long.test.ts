@@ -131,3 +131,14 @@ it.each(lessons)('$id: the step after a skipped one works', async (lesson) => {
 	// Skipping an untouched step must never require a restart.
 	expect(restarts.filter((where) => where.endsWith('untouched'))).toEqual([]);
 });
+
+it("doesn't repeat a command that has failed as it was meant to", async () => {
+	const lesson = courseLesson(files.find(({ id, language }) => id === 'access-updates' && language === 'en')!);
+	const index = lesson.steps.findIndex(({ id }) => id === 'fail');
+	const learner = await new Learner(lesson).restarted(index);
+	learner.play.enter(index);
+	await learner.follow(index, 0.5);
+	await finishStep(learner.session, lesson, index);
+	const updates = learner.play.world.view.commands.filter(({ line }) => line.includes('httpd:2.4.16'));
+	expect(updates.map(({ code }) => code)).toEqual([1]);
+});
