@@ -10,6 +10,8 @@ const MUTATED = 10;
 
 /** Known false positives of the mutation check: commands that it reports as unnecessary, although the lesson needs them. */
 const FALSE_REPORTS: Readonly<Record<string, string[]>> = {
+	// The join that goes on in the background succeeds once the port is open. The lesson cancels it to avoid an error.
+	'deep-dive-build': ['step `ports` reaches its goals without `wrk3$ docker swarm leave`'],
 	// The script only prints the certificate's serial number, but the mutation check can't see that a script is read-only.
 	'live-domain': ['step `move` reaches its goals without `laptop$ ./serial.sh`'],
 	// The mutation check only plays seed 1. With seeds 2 and 5, Traefik runs on srv3, and the step fails without this command.

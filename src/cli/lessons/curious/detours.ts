@@ -89,7 +89,8 @@ function creationsIn({ lesson, index, view }: Situation): { create: Action; remo
 function varied(action: Action, rng: Rng): Action {
 	if (action.type !== 'command' || action.text.includes('\n')) return action;
 	const number = pick([...action.text.matchAll(/(?<=[ =])\d+(?= |$)/g)], rng);
-	if (!number) return { ...action, text: `${action.text}x` };
+	// After a mistyped `done`, bash would take the next attempts for the rest of the loop.
+	if (!number) return { ...action, text: action.text.replace(/(; done)?$/, 'x$1') };
 	const [before, after] = [action.text.slice(0, number.index), action.text.slice(number.index + number[0].length)];
 	return { ...action, text: `${before}${Number(number[0]) + 1 + rng.int(3)}${after}` };
 }

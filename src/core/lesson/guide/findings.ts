@@ -118,12 +118,13 @@ function hasSurvived(message: Message, situation: Situation): boolean {
 	const { diagnosis } = situation;
 	if (isObstacle(message) || message.kind === 'test')
 		return !!diagnosis?.hasTriedAgain(isObstacle(message) ? message.blame : undefined);
-	return ['note', 'inVain', 'hint', 'open'].includes(message.kind) && isRepeated(situation);
+	return ['note', 'inVain', 'card', 'hint', 'open'].includes(message.kind) && isRepeated(situation);
 }
 
 /** Returns true if the open goal's note is still the same once a further attempt has taken effect. */
 function isRepeated({ open, diagnosis, isInVain = false, isUnderWay = false }: Situation): boolean {
-	if (!diagnosis?.repeats || (diagnosis.isOnPath() && diagnosis.nextCard())) return false;
+	// A learner who seems to follow the cards gets one more attempt.
+	if (!diagnosis?.repeats || (diagnosis.repeats === 1 && diagnosis.isOnPath() && diagnosis.nextCard())) return false;
 	return isInVain || !(isUnderWay || open?.check.noteKind === 'waiting' || open?.check.waitsUntil);
 }
 

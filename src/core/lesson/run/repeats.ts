@@ -27,13 +27,19 @@ export class Repeats {
 	 * @param isMeantToChange true if the command doesn't just look. It can succeed without any effect, as `docker stack rm typo` does.
 	 * @param goal the open goal. Looking and sending requests are only attempts if it's about them.
 	 */
-	addCommand({ line, at, code, hasWritten, hasActed }: CommandView, isMeantToChange: boolean, goal: Reader = {}): void {
+	addCommand(
+		{ machine, line, at, code, hasWritten, hasActed }: CommandView,
+		isMeantToChange: boolean,
+		goal: Reader = {}
+	): void {
 		const { hasRequested } = this;
 		this.hasRequested = false;
 		// A typed fault is counted by `addFault`.
 		if (code === 0 && line.startsWith('fault ')) return;
 		const isOwn = (action: Action): boolean => action.type === 'command' && isSameCommand(line, action.text);
-		if (code === 0 && this.isOnTheWay(isOwn)) return;
+		const isHere = (action: Action): boolean => isOwn(action) && action.type === 'command' && action.node === machine;
+		// If the solution runs a line on several machines, repeating it on one doesn't stand for the others.
+		if (code === 0 && this.isOnTheWay(solutionOf(this.step).some(isHere) ? isHere : isOwn)) return;
 		const isAskedFor = readsField(goal, 'programs', 'commands') || callsFunction(goal, 'ran', 'printed');
 		const hasEdited = this.editedAt >= at && this.editedAt < Infinity;
 		const isTry = hasRequested ? readsField(goal, 'requests') : code || hasActed || (isMeantToChange && !hasEdited);
