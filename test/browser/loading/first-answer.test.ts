@@ -1,5 +1,6 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
+import { summaryOf } from '../../stored/summary.ts';
 import { shows, useSite } from '../support/site.ts';
 
 const site = useSite();
@@ -60,6 +61,23 @@ it('requests nothing else while the first command waits for its code', async () 
 	release();
 	await shows(page, 'mgr1', 'Swarm initialized');
 	await page.locator(DIAGRAM).first().waitFor();
+});
+
+it("runs the first command before xterm.js has arrived, at about the terminal's size", async () => {
+	const page = await blankPage();
+	const release = await hold(page, /live-screens/);
+	await enterEarly(page, 'docker swarm init');
+	const sizes = async (): Promise<{ columns: number; rows: number }[]> =>
+		(await page.evaluate(() => window.swarmlab.recording())).inputs.filter((input) => input.type === 'size');
+	await page.waitForSelector('#terminal');
+	const snapshot = (): Promise<unknown> => page.evaluate(() => window.swarmlab.snapshot());
+	await expect.poll(async () => Object.keys(summaryOf(await snapshot()).nodes)).toEqual(['mgr1']);
+	release();
+	await shows(page, 'mgr1', 'Swarm initialized');
+	await expect.poll(async () => (await sizes()).length).toBeGreaterThan(1);
+	const [estimated, fitted] = await sizes();
+	expect(Math.abs(estimated!.columns - fitted!.columns)).toBeLessThan(4);
+	expect(Math.abs(estimated!.rows - fitted!.rows)).toBeLessThan(2);
 });
 
 it.each(['sleep 1000', 'echo "unfinished'])('draws the diagram even if `%s` gets no answer', async (line) => {
