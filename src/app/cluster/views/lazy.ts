@@ -6,7 +6,7 @@ import { firstCommand } from '../../simulation/session/first-command.svelte.ts';
 
 /** The lazily loaded diagrams, explanation line and time bar. */
 export const CLUSTER_VIEWS = new Lazy(async () => {
-	await firstCommand.answered;
+	await firstCommand.begun;
 	return import('./cluster-views.ts');
 });
 export type ClusterViews = NonNullable<typeof CLUSTER_VIEWS.loaded>;
@@ -16,11 +16,16 @@ export const VIEWPOINTS = new Lazy(() => import('./viewpoints.ts'));
 
 /**
  * Returns the cluster's view components, or undefined until they and their texts have loaded. Loading starts only after
- * the first prompt, and after the answer to any early command.
+ * the first prompt and any early command have their code.
  */
 export function viewsFor(session: Session | undefined, language: Language): ClusterViews | undefined {
 	if (!session || (!CLUSTER_VIEWS.loaded && session.phase !== 'live' && !session.stopped)) return undefined;
-	if (firstCommand.isAwaitedIn(session)) return undefined;
-	const [views, texts] = [CLUSTER_VIEWS.current, LAZY_CLUSTER_TEXTS[language].current];
+	const parts = [CLUSTER_VIEWS, LAZY_CLUSTER_TEXTS[language]] as const;
+	if (firstCommand.isAwaitedIn(session)) {
+		// Errors are ignored, because the parts are requested again after the answer.
+		void firstCommand.begun!.then(() => Promise.allSettled(parts.map((part) => part.request())));
+		return undefined;
+	}
+	const [views, texts] = [parts[0].current, parts[1].current];
 	return texts && views;
 }

@@ -9,24 +9,25 @@ const LIMIT_MS = { loading: 3000, running: 1500 };
  * answer, so that they don't compete with it for bandwidth and CPU.
  */
 class FirstCommand {
-	/** Resolves when the terminal has the answer. Undefined if no command was entered early. */
-	answered: Promise<void> | undefined;
+	/** Resolves when the command has its code, and leaves the network idle. Undefined if none was entered early. */
+	begun: Promise<void> | undefined;
 	private isOver = $state(false);
 	private hasLooked = false;
 
 	/** The first call starts tracking the command, and must be made once the machines have started. */
 	isAwaitedIn(session: Session): boolean {
 		if (!this.hasLooked && hasEarlyCommand())
-			this.answered = new Promise((resolve) => this.follow(session, earlyMachine()!, resolve));
+			this.begun = new Promise((resolve) => this.follow(session, earlyMachine()!, resolve));
 		this.hasLooked = true;
-		return this.answered !== undefined && !this.isOver;
+		return this.begun !== undefined && !this.isOver;
 	}
 
-	private follow({ facts, terminals }: Session, machine: string, onOver: () => void): void {
+	private follow({ facts, terminals }: Session, machine: string, onBegun: () => void): void {
 		const stop = $effect.root(() => {
 			const hasBegun = $derived(facts.cluster.commands.length > 0);
 			const hasAnswered = $derived(facts.cluster.commands.at(-1)?.code !== undefined && !!terminals.lineOf(machine));
 			$effect(() => {
+				if (hasBegun) onBegun();
 				const timer = setTimeout(end, hasAnswered ? 0 : LIMIT_MS[hasBegun ? 'running' : 'loading']);
 				return () => clearTimeout(timer);
 			});
@@ -34,7 +35,7 @@ class FirstCommand {
 		const end = (): void => {
 			stop();
 			this.isOver = true;
-			onOver();
+			onBegun();
 		};
 	}
 }

@@ -23,6 +23,8 @@ export const FIRST_COMMAND: readonly LazyModule[] = [shellParser, dockerClient, 
 async function importAndProvide(module: LazyModule): Promise<void> {
 	// The drill creates its own worlds, which can't pause for a missing module.
 	if (module === drillModule) await loadAllButDrill();
+	// The service commands have a file of their own, which would otherwise be requested last, once the tree has arrived.
+	if (module === allCommands) import('../../../core/docker/commands/service/create.ts').catch(() => {});
 	// The first command's modules download in parallel and are provided together, so a parsed line can use all of them.
 	const group = FIRST_COMMAND.includes(module) ? FIRST_COMMAND : [module];
 	const imported = await Promise.all(group.map((member) => LAZY_MODULES.get(member)!()));
