@@ -112,8 +112,9 @@ export class StepDiagnosis {
 		const undone = actions.filter(({ t }) => t >= verdict.backTo && t <= suspects[verdict.suspect]!);
 		// The lesson's own command may only have brought an earlier mistake's damage to light.
 		const mistake = undone.findLast((one) => !isInSolution(lesson, one));
-		const isProven =
-			(mistake?.t === verdict.backTo && !verdict.isInFiles) || this.damage().some((one) => one.input.t === mistake?.t);
+		// A command's damage can take a while to show, so it's enough that the way back has to lead to it.
+		const isNeeded = !!mistake?.command && mistake.t === verdict.backTo && !verdict.isInFiles;
+		const isProven = isNeeded || this.damage().some((one) => one.input.t === mistake?.t);
 		const { seq, t, text, command } = isProven ? mistake! : undone.at(-1)!;
 		// Two inputs can share a millisecond. A typed fault's damage names the command, which has another `seq`.
 		const candidates = this.damage().filter((one) => one.input.t === t);
