@@ -75,6 +75,8 @@ it("runs the first command before xterm.js has arrived, at about the terminal's 
 	release();
 	await shows(page, 'mgr1', 'Swarm initialized');
 	await expect.poll(async () => (await sizes()).length).toBeGreaterThan(1);
+	const { inputs } = await page.evaluate(() => window.swarmlab.recording());
+	expect(inputs.find(({ type }) => type === 'step' || type === 'key')).toMatchObject({ type: 'step' });
 	const [estimated, fitted] = await sizes();
 	expect(Math.abs(estimated!.columns - fitted!.columns)).toBeLessThan(4);
 	expect(Math.abs(estimated!.rows - fitted!.rows)).toBeLessThan(2);

@@ -45,8 +45,12 @@
 		return () => clearTimeout(timer);
 	});
 
+	/** A command only counts for a step that has already begun. */
+	let takesInput = $derived(
+		session.phase === 'live' && (!session.initial?.lesson || (session.facts.presentLesson?.current ?? -1) >= 0)
+	);
 	$effect(() => {
-		if (session.phase !== 'live') return;
+		if (!takesInput) return;
 		const { screens } = session.terminals;
 		if (isShown) untrack(() => takeOver(machine, screens));
 		else untrack(() => runEarlyCommand(machine, screens, place));
