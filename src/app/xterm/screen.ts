@@ -22,7 +22,7 @@ import { LOOK_BACK, SCROLLBAR, Viewport } from './scrolling/viewport.ts';
 const SCROLLBACK = 5000;
 /** How long the shell gets to answer a key before the command line is announced, in real ms. */
 const ECHO_MS = 200;
-/** The pixels beside a terminal that fills the window. */
+/** The total width of the left and right margins of a terminal that fills the window, in pixels. */
 const MARGINS = 40;
 /**
  * Maximum characters of screen text to save per terminal. Browser storage is limited, and also holds the recordings.

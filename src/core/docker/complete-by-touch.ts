@@ -15,7 +15,7 @@ export interface Surroundings {
 	managerAddresses: readonly string[];
 	/** The words of earlier docker commands, newest first. */
 	earlier: readonly (readonly string[])[];
-	/** The words of each command that a lesson's step shows. An option that the text names on its own is a list of one. */
+	/** The words of each command that a lesson's step shows. An option in the step's prose counts as a one-word command. */
 	shown: readonly (readonly string[])[];
 }
 

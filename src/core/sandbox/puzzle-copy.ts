@@ -9,10 +9,10 @@ import { tryGoals, type WatchedGoal } from './try-goals.ts';
 /** How long a fix has to take effect and hold, in virtual ms. */
 const FIX_MS = 180_000;
 
-/** Cuts off everything that has been done since a recording's puzzle began. */
+/** Returns a puzzle's recording as the solver received it, without their inputs. */
 export function unsolved({ outcome: _, ...recording }: Recording): Recording {
 	const puzzle = puzzleIn(recording.inputs)!;
-	const inputs = recording.inputs.slice(0, recording.inputs.findLastIndex((input) => input === puzzle) + 1);
+	const inputs = recording.inputs.slice(0, recording.inputs.lastIndexOf(puzzle) + 1);
 	return { ...recording, inputs, end: puzzle.t };
 }
 
@@ -36,7 +36,7 @@ export class PuzzleCopy {
 		);
 	}
 
-	/** Replays what has been done in the puzzle, and returns what's wrong with each of its goals. */
+	/** Replays the solver's inputs, and returns what's still wrong with each of the puzzle's goals. */
 	testFix({ inputs, end }: Recording): (Shortfall | undefined)[] {
 		const { world } = this;
 		for (const input of inputs.slice(this.puzzle.inputs.length)) world.plan(input);

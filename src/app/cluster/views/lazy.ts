@@ -20,12 +20,12 @@ export const VIEWPOINTS = new Lazy(() => import('./viewpoints.ts'));
  */
 export function viewsFor(session: Session | undefined, language: Language): ClusterViews | undefined {
 	if (!session || (!CLUSTER_VIEWS.loaded && session.phase !== 'live' && !session.stopped)) return undefined;
-	const parts = [CLUSTER_VIEWS, LAZY_CLUSTER_TEXTS[language]] as const;
+	const lazyTexts = LAZY_CLUSTER_TEXTS[language];
 	if (firstCommand.isAwaitedIn(session)) {
-		// Errors are ignored, because the parts are requested again after the answer.
-		void firstCommand.begun!.then(() => Promise.allSettled(parts.map((part) => part.request())));
+		// Errors are ignored, because both are requested again after the answer.
+		void firstCommand.begun!.then(() => Promise.allSettled([CLUSTER_VIEWS.request(), lazyTexts.request()]));
 		return undefined;
 	}
-	const [views, texts] = [parts[0].current, parts[1].current];
+	const [views, texts] = [CLUSTER_VIEWS.current, lazyTexts.current];
 	return texts && views;
 }

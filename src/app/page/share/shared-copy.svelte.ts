@@ -21,7 +21,7 @@ export class SharedCopy {
 	/** The result for the latest choice. */
 	result = $state.raw() as Promise<CleanedCopy<LinkCopy>>;
 	readonly agreement: Agreement;
-	/** The worker that has cleaned the copy. It lasts as long as the menu, for whatever else replays the session. */
+	/** The worker that cleans the session. It runs while the menu is open, so that drafting a puzzle can reuse it. */
 	readonly worker = new ToolWorker();
 	private readonly copy: Promise<LinkCopy>;
 

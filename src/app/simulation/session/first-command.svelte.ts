@@ -1,7 +1,7 @@
 import { earlyMachine, hasEarlyCommand } from '../../xterm/early/take-over.ts';
 import type { Session } from './session.svelte.ts';
 
-/** How long to wait for the command to begin, and then for its answer, in ms. It may be incomplete, or never finish. */
+/** How long to wait for an early command to begin, and then to answer, in ms. It may be incomplete, or never end. */
 const LIMIT_MS = { loading: 3000, running: 1500 };
 
 /**
@@ -9,7 +9,7 @@ const LIMIT_MS = { loading: 3000, running: 1500 };
  * answer, so that they don't compete with it for bandwidth and CPU.
  */
 class FirstCommand {
-	/** Resolves when the command has its code, and leaves the network idle. Undefined if none was entered early. */
+	/** Resolves when the early command has begun, so that its code is downloaded. Undefined if there's no such command. */
 	begun: Promise<void> | undefined;
 	private isOver = $state(false);
 	private hasLooked = false;
